@@ -44,7 +44,7 @@ public sealed class ChosenPredictorTests : ProjectTests
 
         var refusal = await RunAsync(typed: null, ["pilot", PathOf("features"), Table, "--out", Pilot, .. options]);
 
-        Assert.Matches("(?s)LML2008 The predictor 'residual'.*use: --predictors age\n.*add: --confirm residual", refusal);
+        Assert.Matches("(?s)LML2008 The predictor 'residual'.*by: --predictors age\n.*add: --confirm residual", refusal);
         Assert.Contains("may be far too good", await RunPilotAsync("features", [.. options, "--confirm", "residual"]));
         Assert.DoesNotContain("may be far too good", await RunPilotAsync("features", "--predictors", "age"));
     }
