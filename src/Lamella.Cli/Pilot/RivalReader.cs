@@ -68,20 +68,25 @@ internal sealed class RivalReader
     /// <summary>The patients of all cohorts are compared with each other, so each needs the study's codes or its unit.</summary>
     private static Dictionary<string, double> ReadAs(RivalColumn study, DraftColumn column)
     {
-        const double MaxRangeFactor = 10;
         var values = ListKnown(column).ToDictionary(cell => cell,
             cell => study.Codes?.GetValueOrDefault(CodeNormaliser.KeyOf(cell), double.NaN) ?? NumberCell.Parse(cell, '.'));
         if (values.Keys.FirstOrDefault(cell => double.IsNaN(values[cell])) is { } foreign)
             throw Refuse(column, $"has '{foreign}', which the study's own column lacks", "Write it as the study's table does.");
-        if (study.Codes is not null || values.Count < 2)
-            return values;
-
-        var (low, high) = (values.Values.Min(), values.Values.Max());
-        var (usualLow, usualHigh) = (study.Values.Values.Min(), study.Values.Values.Max());
-        var factor = (high - low) / (usualHigh - usualLow);
-        if (low > usualHigh || high < usualLow || Math.Max(factor, 1 / factor) >= MaxRangeFactor)
+        if (study.Codes is null && values.Count > 1 && HaveOtherScales(values.Values, study.Values.Values))
             throw Refuse(column, "seems to have another scale than the study's own column", "Convert it in the cohort's table.");
         return values;
+    }
+
+    private static bool HaveOtherScales(IEnumerable<double> cohort, IEnumerable<double> study)
+    {
+        if (cohort.Min() > study.Max() || cohort.Max() < study.Min())
+            return true;
+
+        // Shares and percentages overlap near 0, but their ranges differ a hundredfold.
+        const double MaxFactor = 10;
+        var cohortRange = cohort.Max() - cohort.Min();
+        var studyRange = study.Max() - study.Min();
+        return cohortRange >= MaxFactor * studyRange || studyRange >= MaxFactor * cohortRange;
     }
 
     /// <returns>The value of each cell that is not missing.</returns>
