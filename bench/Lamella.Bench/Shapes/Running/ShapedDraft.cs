@@ -102,7 +102,10 @@ internal sealed class ShapedDraft(StudyShape shape, string folder, UserTerminal 
     private void FilterMaps()
     {
         foreach (var map in Directory.GetFiles(Path.Combine(folder, Name), "*.map.yaml"))
-            File.WriteAllText(map, File.ReadAllText(map).Replace("where: {", "where: {specimen: [biopsy], "));
+        {
+            var unconfirmed = File.ReadAllText(map).Replace($"confirmed: [{DataChecks.SlideKinds}]\n", "");
+            File.WriteAllText(map, unconfirmed.Replace("where: {", "where: {specimen: [biopsy], "));
+        }
     }
 
     /// <summary>Does what <c>study new --answers</c> does, but without a coordinator, and with the seed's noise on the answers.</summary>
@@ -141,6 +144,10 @@ internal sealed class ShapedDraft(StudyShape shape, string folder, UserTerminal 
             options.AddRange("--include", $"age={ShapedPatients.MinIncludedAge}..");
         if (shape.Has(Trait.IncludedBiopsies))
             options.AddRange("--include", "specimen=biopsy");
+
+        // The draft asks about the mixture, which the maps' filter then ends.
+        if (shape.Has(Trait.FilteredBiopsies))
+            options.AddRange("--confirm", DataChecks.SlideKinds);
         if (shape.Has(Trait.MergedClasses))
             options.AddRange("--positive", "yes", "partly");
         return options;

@@ -16,7 +16,10 @@ internal sealed class SlideRule : IShapeRule
             ("left out: (specimen not|not selected)", trail.Shape.HasAny(Trait.IncludedBiopsies, Trait.FilteredBiopsies)),
             ("join slides that differ|name no slides|changed since the study", false),
         ];
-        var output = string.Concat(trail.Commands.Select(command => command.Output));
+
+        // Before the maps have their filter, the draft's warning of a mixture is true.
+        var judged = trail.Commands.Where(command => !(trail.Shape.Has(Trait.FilteredBiopsies) && command.Is("study new")));
+        var output = string.Concat(judged.Select(command => command.Output));
         var isChecked = trail.Commands.Any(command => command.Is("study check") && command.Exit == 0);
         foreach (var (words, isTrue) in warnings.Where(warning => isChecked && Regex.IsMatch(output, warning.Words) != warning.IsTrue))
             yield return isTrue ? $"No command says '{words}'." : $"A command falsely says '{words}'.";
