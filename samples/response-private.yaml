@@ -21,7 +21,7 @@ strategies:
   - {kind: lbfgs}   # stands for the private regression; 'privacy' fixes model, training and strategies
 # Secure aggregation hides each hospital's updates, so that only their sum can be read.
 secureAggregation: {deadlineHours: 72, attempts: 3}
-analyses: {version: 3}   # the model's accuracy, from sums that differential privacy covers
+analyses: {version: 4}   # the model's accuracy, from sums that differential privacy covers
 # Differential privacy takes the dictionary's codes, typical values and spreads to be public knowledge.
 privacy: {epsilon: 5}   # differential privacy; smaller is safer, and costs more accuracy
 reporting: {minimumCell: 5}

@@ -45,8 +45,7 @@ primary: network   # answers the study
 # Secure aggregation hides each hospital's updates, so that only their sum can be read.
 secureAggregation: {deadlineHours: 72, attempts: 3, commonCode: 30}   # regressions also get perturbation: secret weights and a little noise
 analyses:   # figures and curves over all hospitals, from masked totals
-  version: 3
-  exact: true   # counts have no noise if all hospitals allow it
+  version: 4
   thresholds: [0.2, 0.5]   # the probabilities from which a doctor would act
   adjustFor: [age, ki67, node]   # the established factors, for the table of odds or hazard ratios
   subgroups: [{variable: age, cuts: [60]}, {variable: node}]

@@ -14,7 +14,7 @@ internal static class Benchmarks
         new CopiesBenchmark(), new AdjustmentBenchmark(), new TenthStudyBenchmark(), new ShuffledBenchmark(),
         new InventoryBenchmark(), new TinyHospitalsBenchmark(), new ScaleLeakBenchmark(), new PassportLeakBenchmark(),
         new TallyBenchmark(), new TiedTimesBenchmark(100), new AnalysesBenchmark(), new ClaimsBenchmark(),
-        new ExactBenchmark(800), new TotalsAttackBenchmark(), new HeldOutBenchmark(400),
+        new ExactBenchmark(800), new HeldOutBenchmark(400), new RescalingBenchmark(),
         new DisclosureBenchmark(consortia: 200, pilots: 20), new MapsBenchmark(),
         new TissueBenchmark(),
         new GuaranteeBenchmark(),

@@ -5,7 +5,10 @@ internal static class ExternalValidation
 {
     public static async Task<Done> ProposeAsync(Act act)
     {
-        var request = new ValidationRequest(act.GetAll("sites"), act["purpose"], act.Find("model"), OnlyNewPatients: act["new"] != "");
+        var request = new ValidationRequest(act.GetAll("sites"), act["purpose"], act.Find("model"), OnlyNewPatients: act["new"] != "")
+        {
+            Agreement = act["agreement"] != "",
+        };
         return await ProposalForm.ProposeAsync(act, await PrepareAsync(act.Call, act["study"], request));
     }
 
@@ -56,7 +59,8 @@ internal static class ExternalValidation
         {
             Origin = passport.TrainedSha256,
         };
-        var protocol = EvaluationProtocol.Create(trained, passport.Strategy, name, request.Sites, start, passport.RiskCuts);
+        double? epsilon = request.Agreement ? null : PrivacySpec.UsualEpsilon;
+        var protocol = EvaluationProtocol.Create(trained, name, request.Sites, start, passport, epsilon);
         if (request.OnlyNewPatients)
             protocol = EvaluationProtocol.ForNewPatients(protocol, trained, study);
 
@@ -69,4 +73,8 @@ internal static class ExternalValidation
 /// <param name="Sites">The hospitals that test the model.</param>
 /// <param name="Model">One of the study's models; null for the primary one.</param>
 /// <param name="OnlyNewPatients">Whether those who tested the model in its study are left out too, like those who trained it.</param>
-internal sealed record ValidationRequest(IReadOnlyList<string> Sites, string Purpose, string? Model = null, bool OnlyNewPatients = false);
+internal sealed record ValidationRequest(IReadOnlyList<string> Sites, string Purpose, string? Model = null, bool OnlyNewPatients = false)
+{
+    /// <summary>Gets whether the hospitals send exact totals under the consortium's agreement. Otherwise they have the guarantee.</summary>
+    public bool Agreement { get; init; }
+}

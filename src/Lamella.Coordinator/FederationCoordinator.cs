@@ -75,8 +75,7 @@ internal sealed class FederationCoordinator
     /// <exception cref="LamellaException">The protocol has a retired key.</exception>
     internal static void RequireCurrent(StudyProtocol protocol)
     {
-        var retired = protocol.ChoosesByResult() ? RetiredKeys.ChoiceByResult : RetiredKeys.Find(protocol).FirstOrDefault();
-        if (retired is { } key)
+        if (RetiredKeys.FindForRun(protocol) is { } key)
             throw new LamellaException(ErrorCodes.RequestRefused, $"The protocol has a retired setting: {key.Name}.", key.Remedy);
     }
 

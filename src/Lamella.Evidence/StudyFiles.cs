@@ -96,7 +96,7 @@ internal static class StudyFiles
         StudyTables.WriteSummary(folder, model);
         StudyTables.WriteCurves(folder, model);
         CoefficientTable.Write(folder, model);
-        if (shown.HasResults)
+        if (shown.HasResults && !model.IsLocal)
             StudyTables.WriteTotals(folder, model);
 
         var protocol = ProtocolYaml.Write(model.DeclaredProtocol ?? model.Protocol, model.Protocol.Seeds);

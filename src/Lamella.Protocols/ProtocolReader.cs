@@ -31,10 +31,12 @@ internal static class ProtocolReader
         var protocol = Complete(DefaultSettings.Apply(written), root, faults);
         if (protocol?.ChoosesByResult() is true && !mayBeFinished)
             faults.AddRetired(root["primary"]!, "primary", RetiredKeys.ChoiceByResult.Name, RetiredKeys.ChoiceByResult.Remedy);
+        if (written.Analyses?.Exact is false && !mayBeFinished)
+            faults.AddRetired(root["analyses"]!, "analyses.exact", RetiredKeys.NoisyCounts.Name, RetiredKeys.NoisyCounts.Remedy);
         return new ProtocolReading(faults.Count > 0 ? null : protocol, faults.Sorted())
         {
             IsDeployed = isDeployed,
-            Begun = ReadAsBegun(written, root),
+            Begun = [.. new[] { ReadAsBegun(written, root), ReadAsThirdVersion(written) }.OfType<StudyProtocol>()],
         };
     }
 
@@ -129,10 +131,29 @@ internal static class ProtocolReader
         if (study.Privacy is not null)
             return GuaranteeSettings.Apply(study);
 
+        // A validation's protocol becomes a further training when its hospitals get the role for that.
+        if (study.Start is not null && study.Sites.All(site => site.Role == SiteRole.Train))
+            study = study with { ExternalPrivacy = null };
+
         // Only the guarantee counts outliers and measures a scale.
-        var analyses = study.Analyses! with { CountOutliers = null, MeasureScale = null };
-        var isIdle = analyses.Exact is true && !study.Plan.Recipe.PermitsExactTotals;
+        var hasGuarantee = study.ExternalPrivacy is not null;
+        var analyses = study.Analyses! with
+        {
+            CountOutliers = hasGuarantee && study.Task is RegressionTask ? true : null,
+            MeasureScale = hasGuarantee && study.Task is RegressionTask or SurvivalTask ? true : null,
+        };
+
+        // A single split of version 2 or 3 could not have exact counts.
+        var isIdle = analyses.Exact is true && study is { Split: not CrossValidation, IsEvaluation: false };
         return study with { Analyses = isIdle ? analyses with { Exact = null } : analyses };
+    }
+
+    /// <summary>Gets the protocol with the defaults of release 0.7.0.</summary>
+    private static StudyProtocol? ReadAsThirdVersion(StudyProtocol written)
+    {
+        var study = DefaultSettings.Apply(written);
+        study = study with { Analyses = study.Analyses! with { Version = 3, Exact = written.Analyses?.Exact ?? true } };
+        return study.IsRetired ? null : ApplyRecipe(study);
     }
 
     /// <inheritdoc cref="ProtocolReading.Begun"/>

@@ -13,5 +13,5 @@ internal sealed record ProtocolReading(StudyProtocol? Protocol, ImmutableArray<P
     /// <summary>
     /// Gets the protocol as a study that began before 0.7.0 has it, in which an omitted key was not filled in; null if that is retired.
     /// </summary>
-    public StudyProtocol? Begun { get; init; }
+    public ImmutableArray<StudyProtocol> Begun { get; init; } = [];
 }

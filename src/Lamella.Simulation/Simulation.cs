@@ -18,7 +18,7 @@ public static class Simulation
         TorchEngine.UseThreads(LearningOptions.Default.Threads);
         study = study.AsBegunIn(options.Output);
         var protocol = study.Protocol;
-        RequireCurrent(protocol, options.Output);
+        RequireCurrent(study, options);
         ArgumentOutOfRangeException.ThrowIfLessThan(options.Parallel, 1);
         if (protocol.Plan.Methods.FirstOrDefault(m => m.Custom is { Code: null }) is { } lacking)
             throw new LamellaException(ErrorCodes.UsageWrong, $"The custom strategy '{lacking.Name}' has no code.",
@@ -126,11 +126,16 @@ public static class Simulation
         return (NeedsOwnSeeds(protocol, seeds) ? study.With(protocol with { Seeds = [.. seeds] }) : study, seeds);
     }
 
-    /// <summary>Refuses retired keys. A finished study whose result chose its primary model trains nothing, so it still opens.</summary>
-    private static void RequireCurrent(StudyProtocol protocol, string output)
+    /// <summary>Refuses retired keys. A finished study trains nothing, and a local one sends no totals, so these still open.</summary>
+    private static void RequireCurrent(Study study, SimulationOptions options)
     {
-        var isFinished = File.Exists(Path.Combine(output, ResultsFile.ResultsName));
-        var retired = protocol.ChoosesByResult() && !isFinished ? RetiredKeys.ChoiceByResult : RetiredKeys.Find(protocol).FirstOrDefault();
+        var protocol = study.Protocol;
+        var places = protocol.IsRetired ? [] : protocol.EachModel().Select(model => SimulatedReports.PlaceOf(protocol, model));
+        var isFinished = File.Exists(Path.Combine(options.Output, ResultsFile.ResultsName))
+            || places.All(place => File.Exists(Path.Combine(options.Output, place, ArmTrainer.TallyFile)));
+        var retired = RetiredKeys.Find(protocol).FirstOrDefault();
+        if (retired is null && !isFinished && (protocol.ChoosesByResult() || !LocalStudy.Applies(study, options)))
+            retired = RetiredKeys.FindForRun(protocol);
         if (retired is not null)
             throw new LamellaException(ErrorCodes.ProtocolInvalid, $"The study has '{retired.Name}', which is retired.", retired.Remedy);
     }

@@ -39,7 +39,7 @@ public sealed class Study
     public ImmutableArray<SiteId> TrainingSites => [.. Protocol.Sites.Where(s => s.Role == SiteRole.Train).Select(s => s.Id).Order()];
 
     /// <inheritdoc cref="ProtocolReading.Begun"/>
-    internal StudyProtocol? Begun { get; private init; }
+    internal IReadOnlyList<StudyProtocol> Begun { get; private init; } = [];
 
     /// <summary>Reads protocol and maps; <see cref="SiteMapLocator"/> finds the maps.</summary>
     /// <param name="protocolFile">The protocol, YAML or JSON.</param>
@@ -75,7 +75,7 @@ public sealed class Study
         return read with { Strategies = [.. read.Strategies.Select(s => own.Find(custom => custom?.Name == s.Name) ?? s)] };
     }
 
-    private static Study Locate(StudyProtocol protocol, string protocolFile, string dataFolder, StudyProtocol? begun = null)
+    private static Study Locate(StudyProtocol protocol, string protocolFile, string dataFolder, IReadOnlyList<StudyProtocol>? begun = null)
     {
         if (!Directory.Exists(dataFolder))
             throw new LamellaException(ErrorCodes.FileMissing, $"The data folder {dataFolder} does not exist.", "Choose it with --data.");
@@ -87,7 +87,7 @@ public sealed class Study
             sites[site.Id] = new SiteSource(MapReader.ReadOrThrow(mapFile), mapFile, folder) { Trained = trained };
         }
 
-        return new Study(protocol, protocolFile, sites.ToImmutable()) { Begun = begun };
+        return new Study(protocol, protocolFile, sites.ToImmutable()) { Begun = begun ?? [] };
     }
 
     /// <summary>Loads the study of an output folder, with the sites' random draws if the folder has them.</summary>
@@ -128,8 +128,8 @@ public sealed class Study
     /// <summary>Gets the study as an output folder has begun it, so that today's defaults do not make it another study.</summary>
     internal Study AsBegunIn(string output)
     {
-        var hasBegun = Begun is not null && OutputFolder.ReadProtocolHash(output) == ProtocolEncoding.Hash(Begun);
-        return hasBegun ? With(Begun!) : this;
+        var hash = OutputFolder.ReadProtocolHash(output);
+        return Begun.FirstOrDefault(begun => ProtocolEncoding.Hash(begun) == hash) is { } earlier ? With(earlier) : this;
     }
 
     /// <summary>Gets the study with the slides that an output folder has begun with, whatever today's rules say of them.</summary>

@@ -43,6 +43,7 @@ internal static class StudyRoutes
             act => DeclineAsync(act, StudyAnswerKind.RequestChange));
         signed.MapAct<StudyPage>("/studies/{study}/revocation", "Revoke the approval of study {study}",
             act => DeclineAsync(act, StudyAnswerKind.Revoke));
+        signed.MapAct<StudyPage>("/studies/{study}/recipient", "Approve a recipient of the models of study {study}", ApproveRecipientAsync);
         signed.MapAct<StudyPage>("/studies/{study}/purge", "Delete the data of study {study}", PurgeAsync);
         stewards.MapTissue();
     }
@@ -106,6 +107,16 @@ internal static class StudyRoutes
             StudyAnswerKind.RequestChange => $"Your request is signed. You can still approve or reject “{study.Title}”.",
             _ => $"Revoked: all work for “{study.Title}” has stopped here.",
         });
+    }
+
+    private static async Task<Done> ApproveRecipientAsync(Act act)
+    {
+        var study = await FindAsync(act);
+        var recipient = act["recipient"].Trim();
+        var answer = new StudyAnswer { Study = study.Study, Kind = StudyAnswerKind.ApproveRecipient, By = act.By, Recipient = recipient };
+        var isInForce = await act.Client.AnswerAsync(answer, CancellationToken.None);
+        return new Done(AddressOf(study.Study),
+            isInForce ? $"{recipient} may receive the models of “{study.Title}”." : "A second person must approve the same hospital.");
     }
 
     private static async Task<Done> PurgeAsync(Act act)

@@ -95,6 +95,10 @@ internal sealed class SiteAgent
     public void RequestChange(string study, string person, string reason) =>
         Answer((number, seen) => new ChangeRequested(setup.Site, number, seen, study, person, reason));
 
+    /// <summary>Lets another hospital receive a study's models, to test them.</summary>
+    public void ApproveRecipient(string study, SiteId recipient, string person) =>
+        Answer((number, seen) => new RecipientApproved(setup.Site, number, seen, study, recipient, person));
+
     /// <summary>Gets whether the coordinator has rejected the site's last request for a change, which was about a study.</summary>
     internal bool IsRequestRejected(string study) => statements.Rejected is ChangeRequested request && request.Study == study;
 

@@ -33,7 +33,7 @@ internal static class PredictionTablePage
         "tr",
         El("th", At("scope", "row"), patient.Name),
         list.Columns.Select((column, i) => El("td", At("data-label", ReportFormat.Capital(column)),
-            patient.Scores.IsEmpty ? "no result" : El("b", $"{patient.Scores[i]:0.00}"))),
+            patient.Scores.IsEmpty ? "no result" : El("b", patient.Scores[i].ToString(list.AreRanks ? "0" : "0.00")))),
         El("td", patient.Warnings.Select(warning => El("p", Class("notice"), warning))
             .DefaultIfEmpty(El("span", Class("soft"), "No warning"))),
         !list.HasMaps ? null : El("td", patient.Scores.IsEmpty ? null : El("a", At("href", $"cases#{Uri.EscapeDataString(patient.Name)}"),

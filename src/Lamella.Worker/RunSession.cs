@@ -26,7 +26,7 @@ internal sealed class RunSession : IDisposable
         trainer = new LocalTrainer(shape, protocol.Task, protocol.Training, plan.Optimiser, LearningOptions.Default, bags);
         scoring = new ModelScoring(folder, study, Run, data, shape, trainer, bags)
         {
-            PrivateOwn = protocol.Plan.Recipe.IsolatesPatients ? new PrivateOwnModel(protocol, data, source, bags) : null,
+            PrivateOwn = protocol.Plan.Guarantee is not null ? new PrivateOwnModel(protocol, data, source, bags) : null,
         };
         var comparing = plan with { Compared = scoring, UpdateScoring = new UpdateScoring(folder, study, data, source, bags) };
         handler = new SiteRoundHandler(comparing, trainer, new SiteStateStore(folder.StateOf(spec.Run)));
@@ -82,7 +82,7 @@ internal sealed class RunSession : IDisposable
             rivals.Add(RivalScores.Average(rivals, models.ConvertAll(model => model.Scale)));
 
         var figures = new RivalFigures(protocol, data.Site.Id, Predict(ReadFederated(spec)), data.Draws);
-        return data.Site.Role == SiteRole.Train ? figures.MeasureAtTrainer(rivals) : figures.MeasureAtTester(rivals, spec.Signed);
+        return data.Site.Role == SiteRole.Train ? figures.MeasureAtTrainer(rivals) : figures.MeasureAtTester(rivals);
 
         ScoredPatients Predict(float[] weights) => TestScores.Predict(protocol, trainer, weights, patients, cancellation).Scored;
     }
@@ -92,6 +92,9 @@ internal sealed class RunSession : IDisposable
     {
         using var file = Open(spec, JobFolder.Model)!;
         var published = Safetensors.Read(file, shape.Finished, "The final model");
+        if (spec.Rescaling is { } rescaling)
+            return rescaling.ApplyToWeights(shape, published);
+
         using var fits = Open(spec, JobFolder.Control);
         return fits is not null ? FoldModels.Read(protocol, Run, fits) : published;
     }

@@ -9,25 +9,26 @@ public sealed partial class CurrentExampleTests
 
     /// <summary>Results and approvals of drafts rely on their hashes.</summary>
     [Theory]
-    [InlineData("response.yaml", "5f0938826a3f6ef0")]
-    [InlineData("response-private.yaml", "77a34bb7ebb21d92")]
-    [InlineData("slides.yaml", "af1680c17414fc66")]
-    public void A_sample_for_hospitals_is_a_current_draft_and_keeps_its_hash(string file, string hash)
+    [InlineData("response.yaml", "a69de01084c8e44f", "5f0938826a3f6ef0")]
+    [InlineData("response-private.yaml", "16194182d6ec59fa", "77a34bb7ebb21d92")]
+    [InlineData("slides.yaml", "2e3470bd9225a1a6", "af1680c17414fc66")]
+    public void A_sample_for_hospitals_is_a_current_draft_and_keeps_its_hash(string file, string hash, string ofThirdVersion)
     {
         var sample = ProtocolReader.ReadOrThrow(Locate($"samples/{file}"));
 
         AssertIsDraft(sample);
         Assert.StartsWith(hash, ProtocolEncoding.Hash(sample));
+        Assert.StartsWith(ofThirdVersion, ProtocolEncoding.Hash(ProtocolReader.ReadFile(Locate($"samples/{file}")).Begun[^1]));
     }
 
     [Fact]
     public void A_draft_of_0_6_0_whose_result_chose_its_model_keeps_its_hash()
     {
-        string[] earlier = ["primary=result", "models.network.model.averageWith=~", "analyses.version=2"];
+        string[] earlier = ["primary=result", "models.network.model.averageWith=~", "analyses.version=2", "analyses.exact=true"];
 
         var reading = ProtocolReader.ReadFile(Locate("samples/slides.yaml"), earlier, mayBeFinished: true);
 
-        Assert.StartsWith("fc36999f65c0c7dd", ProtocolEncoding.Hash(reading.Begun!));
+        Assert.StartsWith("fc36999f65c0c7dd", ProtocolEncoding.Hash(reading.Begun[0]));
     }
 
     [Theory]

@@ -25,7 +25,7 @@ public sealed class DefaultSettingsTests
         var study = Read(StudyTexts.Valid);
 
         Assert.Equal(new SecureAggregationSpec { CommonCode = 30, MergeRareCodes = true }, study.SecureAggregation);
-        Assert.Equal(3, study.Analyses!.Version);
+        Assert.Equal(4, study.Analyses!.Version);
         Assert.Equal(5, study.Reporting.MinimumCell);
         Assert.Equal(0.05, study.Reporting.Verdict!.Margin);
         Assert.False(study.IsRetired);
@@ -44,11 +44,11 @@ public sealed class DefaultSettingsTests
     public void What_a_protocol_states_stays()
     {
         var study = Read(StudyTexts.With("standardise: federated", "standardise: none").Replace("years,", "years, typical: 60, spread: 9,")
-            + "\nsecureAggregation: {commonCode: 50, mergeRareCodes: false}\nanalyses: {exact: false}\nreporting: {minimumCell: 8}");
+            + "\nsecureAggregation: {commonCode: 50, mergeRareCodes: false}\nanalyses: {thresholds: [0.3]}\nreporting: {minimumCell: 8}");
 
         Assert.Equal(Standardisation.None, study.Inputs.Standardise);
         Assert.Equal(new SecureAggregationSpec { CommonCode = 50, MergeRareCodes = false }, study.SecureAggregation);
-        Assert.False(study.Analyses!.Exact);
+        Assert.Equal([0.3], study.Analyses!.Thresholds!.Value);
         Assert.Equal(8, study.Reporting.MinimumCell);
     }
 
@@ -57,10 +57,10 @@ public sealed class DefaultSettingsTests
     {
         var reading = ProtocolReader.Read(StudyTexts.Valid + "\nsecureAggregation: {}\nanalyses: {version: 2}");
 
-        Assert.Equal(new SecureAggregationSpec(), reading.Begun!.SecureAggregation);
-        Assert.Equal((2, 3), (reading.Begun.Analyses!.Version!.Value, reading.Protocol!.Analyses!.Version!.Value));
-        Assert.Equal(1, reading.Begun.Reporting.MinimumCell);
-        Assert.Null(ProtocolReader.Read(StudyTexts.Valid).Begun);
+        Assert.Equal(new SecureAggregationSpec(), reading.Begun[0].SecureAggregation);
+        Assert.Equal((2, 4), (reading.Begun[0].Analyses!.Version!.Value, reading.Protocol!.Analyses!.Version!.Value));
+        Assert.Equal(1, reading.Begun[0].Reporting.MinimumCell);
+        Assert.Equal(3, Assert.Single(ProtocolReader.Read(StudyTexts.Valid).Begun).Analyses!.Version);
     }
 
     private static StudyProtocol Read(string text) => ProtocolReader.ParseOrThrow(text, "the test");

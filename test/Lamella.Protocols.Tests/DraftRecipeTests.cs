@@ -92,7 +92,7 @@ public sealed class DraftRecipeTests
     }
 
     [Theory]
-    [InlineData("analyses.version=4", "analyses.version")]
+    [InlineData("analyses.version=5", "analyses.version")]
     [InlineData("split.testSet=false", "split.outsideTestSet")]
     [InlineData("split.outsideTestSet=[h0]", "split.outsideTestSet")]
     [InlineData("split.outsideTestSet=[h3, h3]", "split.outsideTestSet")]

@@ -1,3 +1,5 @@
+using Lamella.Evidence;
+
 namespace Lamella.Testing;
 
 /// <summary>What the slides of made-up patients show.</summary>
@@ -60,7 +62,7 @@ internal sealed class MadeUpNetworkStudy
         [.. Enumerable.Range(0, patients).Select(place => DrawPatient(place % Hospitals) with { IsHeldOut = isHeldOut })];
 
     /// <summary>Takes the rounds of the report, with the noise of all hospitals.</summary>
-    public PrivateFigures Report(float[] state, List<FitPatient> training, List<FitPatient> heldOut)
+    public IEvaluator Report(float[] state, List<FitPatient> training, List<FitPatient> heldOut)
     {
         var plan = Method.Tally!;
         var groups = new Dictionary<PatientGroup, List<ReportPatient>>
@@ -88,8 +90,9 @@ internal sealed class MadeUpNetworkStudy
             totals = totals.AddRange(plan.Read(round, sums));
         }
 
-        var tally = new StudyTally(totals, Hospitals, [.. Protocol.MainSites.Select(site => new TalliedHospital(site, 0))]);
-        return (PrivateFigures)plan.ReadFigures(tally, PatientGroup.TestSet);
+        ImmutableArray<TalliedHospital> members = [.. Protocol.MainSites.Select(site => new TalliedHospital(site, 0))];
+        var tally = new StudyTally(totals, Hospitals, members) { Further = [new(PatientGroup.TestSet, Hospitals, members)] };
+        return tally.Evaluate(Protocol)[1];
     }
 
     private FitPatient DrawPatient(int hospital)

@@ -1,3 +1,5 @@
+using Lamella.Evidence;
+
 namespace Lamella.Testing;
 
 /// <summary>A study with a guarantee, and patients whose outcome follows from a few features and their age.</summary>
@@ -54,7 +56,7 @@ internal sealed class MadeUpPrivateStudy
         [.. Enumerable.Range(0, patients).Select(_ => DrawPatient() with { IsHeldOut = isHeldOut })];
 
     /// <summary>Takes the rounds of the report, with the patients at one hospital of their group and the noise of all.</summary>
-    public TalliedFigures Report(float[] state, List<FitPatient> patients)
+    public GroupEstimates Report(float[] state, List<FitPatient> patients)
     {
         var group = patients[0].IsHeldOut ? PatientGroup.External : PatientGroup.Development;
         var sites = Protocol.Plan.Groups.ListSites(group);
@@ -77,7 +79,8 @@ internal sealed class MadeUpPrivateStudy
             totals = totals.AddRange(plan.Read(round, sums));
         }
 
-        return Protocol.Plan.Methods[0].Tally!.ReadFigures(new StudyTally(totals, sites.Length, [new(sites[0], 0)]), group);
+        var tally = new StudyTally(totals, sites.Length, [new(sites[0], 0)]);
+        return (tally with { Further = [new(group, tally.Summed, tally.Hospitals)] }).ListFigures(Protocol).Last();
     }
 
     private static Variable Misjudge(Variable outcome, string task, double factor) =>

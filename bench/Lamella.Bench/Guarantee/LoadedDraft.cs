@@ -19,10 +19,19 @@ internal sealed class LoadedDraft
     public PrivateTraining Method => (PrivateTraining)Model.Plan.Methods[0];
 
     /// <summary>Shuffles the patients, and deals the first ones into five folds. Drafts of the same patients get the same draw.</summary>
-    public (List<Example> Training, List<Example> Unseen) Draw(int training, int draw)
+    /// <param name="hospitalOf">Finds a patient's hospital, if only half of the hospitals train and only the others test.</param>
+    public (List<Example> Training, List<Example> Unseen) Draw(int training, int draw, Func<Example, string>? hospitalOf = null)
     {
         var order = patients.ToArray();
         new RandomStream((ulong)draw, "", "draw", 0).Shuffle(order.AsSpan());
+        if (hospitalOf is not null)
+        {
+            var inside = order.GroupBy(hospitalOf).Where((_, place) => place % 2 == 0).Select(own => own.Key).ToHashSet();
+            var own = order.Where(patient => inside.Contains(hospitalOf(patient))).Take(training).ToList();
+            training = own.Count;
+            order = [.. own, .. order.Where(patient => !inside.Contains(hospitalOf(patient)))];
+        }
+
         var byOutcome = order.Take(training).OrderBy(patient => patient.Outcome.Value);
         return (
             [.. byOutcome.Select((patient, place) => patient with { Fold = place % 5 })],
@@ -41,12 +50,20 @@ internal sealed class LoadedDraft
     public double TrainExactly(int training, int draw)
     {
         var drawn = Draw(training, draw);
+        return MetricSet.For(Model.Task).Primary.Compute(Train(drawn.Training, draw)(drawn.Unseen))!.Value;
+    }
+
+    /// <returns>The function that scores patients; those who have a fold out of it.</returns>
+    public Func<List<Example>, ScoredPatients> Train(List<Example> training, int draw)
+    {
         var shape = UpdateLayout.ShapeOf(Model);
-        var central = new CentralTraining(Model, shape, "pooled", (ulong)draw, [new SiteExamples(drawn.Training, [])]);
+        var central = new CentralTraining(Model, shape, "pooled", (ulong)draw, [new SiteExamples(training, [])]);
         var weights = central.Run(checkpointFile: "", new Unobserved(), CancellationToken.None).Weights;
-        using var trainer = new LocalTrainer(shape, Model.Task, Model.Training);
-        var tested = TestScores.Predict(Model, trainer, weights, drawn.Unseen, CancellationToken.None);
-        return MetricSet.For(Model.Task).Primary.Compute(tested.Scored)!.Value;
+        return tested =>
+        {
+            using var trainer = new LocalTrainer(shape, Model.Task, Model.Training);
+            return TestScores.Predict(Model, trainer, weights, tested, CancellationToken.None).Scored;
+        };
     }
 
     private sealed class Unobserved : ICentralTrainingObserver

@@ -97,7 +97,7 @@ internal sealed class PrivateAttackBenchmark : IBenchmark
         var usual = method.Model.Task is SurvivalTask ? scored.Average(own => own.Predicted[0]) : Math.Log(shares[1] / shares[0]);
         int Guess(double[] predicted) => predicted is [var only]
             ? Convert.ToInt32(only > usual)
-            : Enumerable.Range(0, shares.Length).MaxBy(outcome => HeldOutDetails.ToProbability(predicted[outcome]) / shares[outcome]);
+            : Enumerable.Range(0, shares.Length).MaxBy(outcome => ScoreBins.ToProbability(predicted[outcome]) / shares[outcome]);
 
         return GetBalancedPercent(scored.Select(patient => (patient.Outcome, Guess(patient.Predicted))));
     }

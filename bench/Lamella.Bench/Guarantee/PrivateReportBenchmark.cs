@@ -59,7 +59,7 @@ internal sealed class PrivateReportBenchmark : IBenchmark
         foreach (var size in Sizes.SelectMany(size => Enumerable.Repeat(size, Groups)))
         {
             var figures = study.Report(state, training, study.Draw(size, isHeldOut: true));
-            var test = PrivateEffects.ReadSlideTest(study.Protocol, figures);
+            var test = figures.ReadFindings().SlideTest;
             var adds = test?.Z > Interval.Z95 ? 1 : 0;
             var judged = truth is null
                 ? [($"slides add falsely, {(slides == MadeUpSlides.Hospital ? "hospital" : "mirror")}", adds)]
@@ -72,16 +72,16 @@ internal sealed class PrivateReportBenchmark : IBenchmark
         return found;
     }
 
-    private static IEnumerable<(string, double)> Judge(StudyProtocol protocol, PrivateFigures figures, TrueFigures truth)
+    private static IEnumerable<(string, double)> Judge(StudyProtocol protocol, IEvaluator figures, TrueFigures truth)
     {
         static double Covers(double? low, double value, double? high) => low <= value && value <= high ? 1 : 0;
 
-        var interval = figures.Overall!.GetMetricInterval();
+        var interval = figures.Estimates.Overall!.GetMetricInterval();
         yield return ("figure is covered", Covers(interval.Low, truth.Figure, interval.High));
         yield return ("width", interval.High - interval.Low);
         yield return ("true gain", truth.Gain);
 
-        var curves = new PrivateCurves(protocol, figures, figures.Details!).Read();
+        var curves = figures.ReadFindings().Curves;
         var compared = curves.ObservedExpected[0];
         yield return ("excess is covered", Covers(compared.Observed.Low, compared.Expected + truth.Excess, compared.Observed.High));
         if (curves.CalibrationSlope is { } slope)
@@ -90,7 +90,7 @@ internal sealed class PrivateReportBenchmark : IBenchmark
         if (protocol.Task is not SurvivalTask)
             yield break;
 
-        var effects = TalliedEffects.Read(protocol, figures)!;
+        var effects = figures.ReadEffects()!;
         if (effects.Curves is [_, { Points: [_, _, var point, ..] }])
             yield return ("survival is covered", Covers(point.Low, truth.GetSurvival(effects.RiskCuts!.Value[0], point.Time), point.High));
     }

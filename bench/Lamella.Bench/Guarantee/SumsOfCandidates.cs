@@ -38,7 +38,7 @@ internal sealed class SumsOfCandidates
 
         // The hospital's count and the report's first sums have noise of their own.
         AddOther(_ => [1], cells: 1, TrainingPlan.CountShare);
-        foreach (var sum in method.Report.List(PatientGroup.Development))
+        foreach (var sum in method.Tally!.FindPrivate(PatientGroup.Development)!.Sums)
         {
             var open = sum.Open(new TallyTotals([]));
             AddOther(patient => open(ReportPatient.Score(method.Schedule, State, [patient])[0]), sum.Cells, method.ReportShare * sum.Share);
@@ -98,7 +98,7 @@ internal sealed class SumsOfCandidates
                 var cavityTau = Math.Max((1 / variances[i]) - tau[i], 1e-9);
                 var cavityNu = (means[i] / variances[i]) - nu[i];
                 ratios[i] = cavityNu - (cavityTau / 2);
-                var belief = HeldOutDetails.ToProbability(ratios[i] + Math.Log(chances[i] / (1 - chances[i])));
+                var belief = ScoreBins.ToProbability(ratios[i] + Math.Log(chances[i] / (1 - chances[i])));
                 var variance = Math.Max(belief * (1 - belief), 1e-3 * prior[i]);
                 var matched = Math.Clamp((1 / variance) - cavityTau, 0.1 / prior[i], 1e3 / prior[i]);
                 tau[i] = double.Lerp(matched, tau[i], Damping);

@@ -17,7 +17,7 @@ internal sealed class TrueFigures(PrivateTraining method, float[] state, List<Fi
     {
         RegressionTask => patient.Outcome - Unscale(patient.Predicted[0]),
         SurvivalTask => patient.Outcome - (Math.Exp(patient.Predicted[0]) * patient.Time / Scale.Typical!.Value),
-        _ => (HeldOutDetails.HasClass(patient, output: 0) ? 1 : 0) - HeldOutDetails.ToProbability(patient.Predicted[0]),
+        _ => (HeldOutDetails.HasClass(patient, output: 0) ? 1 : 0) - ScoreBins.ToProbability(patient.Predicted[0]),
     });
 
     /// <summary>Gets the calibration slope; of several classes, the mean of each one's against the others.</summary>
@@ -54,7 +54,7 @@ internal sealed class TrueFigures(PrivateTraining method, float[] state, List<Fi
             {
                 double[] x = [1, patient.Predicted[output]];
                 var linear = NewtonStep.Dot(coefficients, x);
-                var chance = HeldOutDetails.ToProbability(linear);
+                var chance = ScoreBins.ToProbability(linear);
                 var expected = task is SurvivalTask ? Math.Exp(linear) * patient.Time / Scale.Typical!.Value : 0;
                 var (residual, weight) = task switch
                 {

@@ -31,19 +31,19 @@ internal sealed class TiedTimesBenchmark(int studies) : IBenchmark
     }
 
     /// <summary>Deals the patients to three hospitals, and takes their masked totals.</summary>
-    public static TalliedFigures Tally(ScoredPatients patients, bool isExact, int seed, int version = AnalysesSpec.NewestVersion)
+    public static GroupEstimates Tally(ScoredPatients patients, int seed)
     {
-        var model = CreateProtocol() with { Analyses = new AnalysesSpec { Version = version, Exact = true } };
+        var model = CreateProtocol() with { Analyses = new AnalysesSpec { Version = AnalysesSpec.NewestVersion } };
         var rows = Enumerable.Range(0, patients.Count).GroupBy(row => row % Hospitals);
         var hospitals = rows.Select(own => patients.Take([.. own])).Select(own => new TalliedPatients(own)
         {
             Rows = [.. own.Outcome.Select(outcome => new double[] { outcome })],
         });
-        return TallyTrial.Run(model, [.. hospitals], seed, new ExactOrder(isExact, Exposed: [], IsPrimary: true));
+        return TallyTrial.Run(model, [.. hospitals], seed);
     }
 
     /// <summary>Takes the totals of a study with epsilon 8, in which the patients train.</summary>
-    public static TalliedFigures TallyPrivately(ScoredPatients patients, int seed)
+    public static GroupEstimates TallyPrivately(ScoredPatients patients, int seed)
     {
         var model = GuaranteeSettings.Apply(CreateProtocol() with
         {
@@ -61,15 +61,14 @@ internal sealed class TiedTimesBenchmark(int studies) : IBenchmark
 
     public IReadOnlyList<BenchmarkRow> Run(string scratch) =>
     [
-        .. Measure("exact", size: 150, (patients, seed) => Tally(patients, isExact: true, seed)),
-        .. Measure("with noise", size: 150, (patients, seed) => Tally(patients, isExact: false, seed)),
-        .. Measure("private", size: 600, (patients, seed) => TallyPrivately(patients, seed)),
+        .. Measure("exact", size: 150, Tally),
+        .. Measure("private", size: 600, TallyPrivately),
     ];
 
     private static StudyProtocol CreateProtocol() =>
         new SmallStudy(SmallStudy.Survival, size: 0, seed: 0).Protocol with { Inputs = new InputSpec() };
 
-    private IEnumerable<BenchmarkRow> Measure(string totals, int size, Func<ScoredPatients, int, TalliedFigures> tally)
+    private IEnumerable<BenchmarkRow> Measure(string totals, int size, Func<ScoredPatients, int, GroupEstimates> tally)
     {
         foreach (var (step, months) in Steps)
         {

@@ -18,7 +18,7 @@ internal sealed class AnswerOptions
     private readonly Option<bool> agreement = new("--agreement")
     {
         Description = "With --answers: draft all models and analyses, without differential privacy. Every hospital must have recorded "
-            + "the consortium's agreement.",
+            + "the consortium's agreement, unless it only tests and --epsilon is given.",
     };
 
     private readonly Option<double?> epsilon;

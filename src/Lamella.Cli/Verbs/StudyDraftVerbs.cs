@@ -40,7 +40,8 @@ internal static class StudyDraftVerbs
         var epsilon = new Option<double?>("--epsilon")
         {
             Description = "The epsilon of differential privacy, with which one model replaces all models and analyses. "
-                + $"Default: {PrivacySpec.UsualEpsilon} with --answers, and none with --table."
+                + $"Default: {PrivacySpec.UsualEpsilon} with --answers, and none with --table. With --agreement, it is "
+                + "for the hospitals that only test."
         };
         var force = new Option<bool>("--force") { Description = "Replace an existing protocol and its maps." };
         var command = new Command("new", "Draft a commented protocol from a table, or from the hospitals' answers to a question.")

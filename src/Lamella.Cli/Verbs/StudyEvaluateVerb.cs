@@ -24,17 +24,22 @@ internal static class StudyEvaluateVerb
         {
             Description = "For a file of weights: protocol with the variables, task, inputs and head of the model."
         };
+        var agreement = new Option<bool>("--agreement")
+        {
+            Description = "The hospitals have recorded the consortium's agreement, and send exact totals. By default, they have "
+                + "differential privacy."
+        };
         var force = new Option<bool>("--force") { Description = "Replace an existing protocol and its model." };
         var command = new Command("evaluate", "Write a study in which hospitals test a finished model on their patients; "
             + "nothing is trained.")
         {
-            model, sites, output, protocol, force
+            model, sites, output, protocol, agreement, force
         };
         command.SetAction(parsed =>
         {
             var hospitals = parsed.GetRequiredValue(sites);
             var drafted = EvaluationDrafter.Draft(parsed.GetRequiredValue(model), parsed.GetValue(protocol), hospitals,
-                parsed.GetRequiredValue(output), parsed.GetValue(force));
+                parsed.GetRequiredValue(output), parsed.GetValue(force), parsed.GetValue(agreement) ? null : PrivacySpec.UsualEpsilon);
             TrainedSlidesFile.Write(parsed.GetRequiredValue(model), drafted.ModelFolder);
             Print(drafted, hospitals, parsed.InvocationConfiguration.Output);
         });
@@ -43,13 +48,15 @@ internal static class StudyEvaluateVerb
 
     private static void Print(EvaluationDraftResult drafted, string[] sites, TextWriter output)
     {
-        var (file, folder, isSimulated, warning) = drafted;
+        var (file, folder, study, isSimulated, warning) = drafted;
         if (isSimulated)
             output.WriteLine(ModelPassport.SimulationNotice);
         output.WriteLine($"Wrote {file}, with the model in {folder}. It is tested at {string.Join(", ", sites)}, and nothing is trained.");
         if (warning.Length > 0)
             output.WriteLine($"{warning} Leave these hospitals out, or test new patients there.");
-        output.WriteLine($"A validation has no differential privacy. {PrivacyLimits.AgreementNeeded}");
+        output.WriteLine(study.ExternalPrivacy is null
+            ? $"The totals are exact, and have no differential privacy. {PrivacyLimits.AgreementNeeded}"
+            : $"{TesterForecast.Describe(study)} If all have recorded the consortium's agreement, --agreement gives exact figures.");
         output.WriteLine($"Try it:      ./lamella simulate {ShellWord.Quote(file)} --data DATA --out RESULTS");
         output.WriteLine($"Propose it:  ./lamella study propose {ShellWord.Quote(file)} --at COORDINATOR --purpose TEXT --by NAME");
     }

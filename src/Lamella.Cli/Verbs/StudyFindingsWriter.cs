@@ -45,11 +45,11 @@ internal static class StudyFindingsWriter
 
     private static void WriteTotals(StudyProtocol protocol, StudyFindings found, List<Cohort> cohorts, TextWriter output)
     {
-        foreach (var note in ExactTotalsNotes.List(protocol, cohorts, found.AllowsExact))
+        foreach (var note in ExactTotalsNotes.List(protocol, cohorts))
             output.WriteLine(note);
-        if (OverallFigureWarning.Describe(protocol, found.Sites, found.AllowsExact) is { } withheld)
+        if (OverallFigureWarning.Describe(protocol, found.Sites) is { } withheld)
             output.WriteLine($"Warning: {withheld}");
-        foreach (var shortage in FigureShortage.OfHeldOut(protocol, cohorts, found.AllowsExact))
+        foreach (var shortage in FigureShortage.OfHeldOut(protocol, cohorts))
             output.WriteLine($"Warning: {shortage}");
     }
 

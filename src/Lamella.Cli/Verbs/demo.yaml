@@ -54,8 +54,7 @@ models:
 primary: network              # answers the study
 secureAggregation: {deadlineHours: 72, attempts: 3}   # only sums over hospitals can be read
 analyses:                     # figures and curves over all hospitals, from masked totals
-  version: 3
-  exact: true
+  version: 4
   thresholds: [0.2, 0.5]
   adjustFor: [node, age, ki67]
   subgroups: [{variable: age, cuts: [60]}, {variable: node}]

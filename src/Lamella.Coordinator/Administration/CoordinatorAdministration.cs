@@ -94,6 +94,7 @@ internal sealed class CoordinatorAdministration(
             {
                 StartModel.Require(protocol, blobs);
                 ModelRelease.RequireOwnStart(coordinator.State, protocol, by, account);
+                ModelRelease.RequireRecipients(coordinator.State, protocol);
                 if (protocol.Updates is { } earlier)
                     _ = FederationViews.Find(coordinator.State, earlier);
                 StudyUpdates.RequireEarlierModel(coordinator.State, protocol);

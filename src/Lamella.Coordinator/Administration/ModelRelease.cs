@@ -36,4 +36,18 @@ internal sealed class ModelRelease(CoordinatorFolder folder, TimeProvider time)
         var id = RandomNumberGenerator.GetHexString(8, lowercase: true);
         downloads.Append(new ActivityEntry(id, time.GetUtcNow(), account, Name: "", From: "", $"Download {model}") { IsDone = true });
     }
+
+    /// <exception cref="LamellaException">A hospital that trained the model has not approved one of its recipients.</exception>
+    public static void RequireRecipients(FederationState state, StudyProtocol protocol)
+    {
+        var commands = RecipientRules.ListMissing(state, protocol).Select(missing =>
+            $"\n  at {missing.Trainer}: ./lamella site approve-recipient FOLDER {missing.Study.Protocol.Study} {missing.Recipient} "
+                + "--by NAME");
+        if (string.Concat(commands) is [_, ..] needed)
+        {
+            throw new LamellaException(ErrorCodes.RequestRefused,
+                "The model can reveal its training patients, and would go to hospitals that need no agreement.",
+                $"Propose it again when these data stewards have approved that, on the study's page of their console or with:{needed}");
+        }
+    }
 }

@@ -21,7 +21,7 @@ internal sealed record StudyProposal(string Study, string Protocol, string Purpo
     internal DossierSubject ToDossier(DateTimeOffset now)
     {
         var protocol = ReadProtocol();
-        RetiredStudies.Refuse(protocol);
+        RetiredStudies.RefuseWork(protocol);
         return new DossierSubject
         {
             Protocol = protocol,

@@ -73,8 +73,8 @@ internal static class StudyUpdates
         if (!copy.Sites.Any(site => site.Role == SiteRole.Train))
             throw new LamellaException(ErrorCodes.UsageWrong, "No hospital would train the model.", "Let at least one train.");
 
-        copy = copy with { Analyses = copy.Analyses! with { EarlierModel = null, Version = AnalysesSpec.NewestVersion } };
-        return AskForExactTotals(FitToSites(copy));
+        copy = copy with { Analyses = copy.Analyses! with { EarlierModel = null, Version = AnalysesSpec.NewestVersion, Exact = null } };
+        return FitToSites(copy);
     }
 
     public static IEnumerable<string> ListWarnings(StudyProtocol earlier, StudyProtocol copy)
@@ -114,13 +114,6 @@ internal static class StudyUpdates
         }
 
         return [.. sites];
-    }
-
-    /// <summary>Asks for exact totals as a new draft does, if the study's recipe permits them.</summary>
-    private static StudyProtocol AskForExactTotals(StudyProtocol copy)
-    {
-        var exact = copy with { Analyses = (copy.Analyses ?? new AnalysesSpec()) with { Exact = true } };
-        return exact.Plan.Recipe.PermitsExactTotals ? exact : copy;
     }
 
     /// <summary>Sets the quorum of a fresh draft, and forgets the hospitals that have left or changed their role.</summary>

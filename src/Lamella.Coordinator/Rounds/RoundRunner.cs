@@ -119,7 +119,7 @@ internal sealed class RoundRunner(CoordinatorLedger ledger, IRoundRules rules, I
     {
         var study = ledger.State.StudyOf(run.Run);
         var next = RunLength.GetNextRound(study.Protocol, run, plan.TotalRounds);
-        if (study.Attempt?.HasAllKeys is false || PrimaryChoice.AwaitsCandidates(ledger.State, run))
+        if (study.Attempt?.HasAllKeys is false)
             return null;
         return next > plan.TotalRounds && TallyRules.AwaitsBaseline(ledger.State, run.Run) ? null : next;
     }

@@ -85,7 +85,7 @@ internal sealed record StudyDifference(DifferenceMeaning Meaning, double Value, 
     private static double GetVarianceFactor(ComparedFigure compared)
     {
         var isDevelopment = compared.IsStandIn || compared.Figure.Kind == FigureKind.Overall;
-        return TalliedFigures.GetVarianceFactor(compared.Study.Protocol, isDevelopment ? PatientGroup.Development : PatientGroup.External);
+        return Estimate.GetVarianceFactor(compared.Study.Protocol, isDevelopment ? PatientGroup.Development : PatientGroup.External);
     }
 
     /// <summary>Applies Bonferroni's correction, because one of many differences would stand out by chance.</summary>

@@ -87,7 +87,7 @@ internal static class DataTexts
         var isPredictor = protocol.Inputs.Clinical.Contains(variable.Name);
         if (!isPredictor && !protocol.Task.OutcomeVariables.Contains(variable.Name))
             return IsAnalysed(protocol, variable) ? DescribeSummed(protocol) : Home;
-        return protocol.Texts.Locate(subject, variable);
+        return subject.Texts.Locate(subject, variable);
     }
 
     private static string UseOf(StudyProtocol protocol, Variable variable) => RoleOf(protocol, variable)

@@ -40,7 +40,7 @@ internal static class DossierBuilder
                 .Select(s => new DossierSite(s.Id.Value, s.Name, s.Role == SiteRole.Train ? "trains and tests" : "tests only"))],
             ProtectionTexts.Of(subject),
             RetentionTexts.Of(subject),
-            protocol.Texts.ListRisks(subject),
+            subject.Texts.ListRisks(subject),
             ArticleTexts.All,
             subject.Hospital is { } hospital ? Terms(hospital) : null)
         {
@@ -48,7 +48,7 @@ internal static class DossierBuilder
             Summary = new DossierSummary(SummaryTexts.ListFacts(subject), SummaryTexts.LegalBases, RecipientTexts.Of(subject),
                 SummaryTexts.ListRisks(subject)),
             Releases = [.. MessageTexts.ListReleases(subject)],
-            Spending = protocol.Texts.ListSpending(),
+            Spending = subject.Texts.ListSpending(),
         };
     }
 

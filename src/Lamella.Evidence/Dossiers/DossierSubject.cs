@@ -22,4 +22,7 @@ internal sealed record DossierSubject
 
     /// <summary>Gets when the dossier is written.</summary>
     public required DateTimeOffset WrittenAt { get; init; }
+
+    /// <summary>Gets the words for this hospital's protection.</summary>
+    public RecipeTexts Texts => Protocol.GetTexts(Hospital?.Site);
 }

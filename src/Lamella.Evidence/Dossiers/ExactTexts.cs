@@ -6,28 +6,22 @@ internal static class ExactTexts
     public const string Risk = "Whoever knows all other patients in a total can read a patient's outcome from it. With exact totals, her "
         + "predictors can be enough.";
 
-    public static IEnumerable<DossierProtection> ListProtections(int cell, string state, bool hidesOutcomes)
+    public static IEnumerable<DossierProtection> ListProtections(int cell, string state)
     {
-        var outcomes = hidesOutcomes
-            ? "No outcome is counted exactly by score or subgroup."
-            : $"The primary model alone also gets outcomes in ranges of at least {cell:N0} patients of any outcome, and the events of "
-                + "subgroups where no subtraction leaves fewer patients. The first histogram of scores, the other models' tables of "
-                + "outcomes and the sums of regressions keep their noise. The few sums behind a headline or a mean keep very little.";
         yield return new("Limits on exact totals", state,
-            $"Totals are exact only if all hospitals of a group approve '{SiteMetrics.ExactTotals}'. These then have no noise: counts of "
-            + "one variable, such as exclusions, codes, missing values and events; and counts by range of score, time and value, without "
-            + $"outcomes. {outcomes} The report hides small counts, but the ledger and totals.csv contain them.");
+            "These have no noise: counts of one variable, such as exclusions, codes, missing values and events; and counts by range of "
+            + $"score, time and value, without outcomes. The primary model alone also gets outcomes in ranges of at least {cell:N0} "
+            + "patients "
+            + "of any outcome, and the events of subgroups where no subtraction leaves fewer patients. The first histogram of scores, the "
+            + "other models' tables of outcomes and the sums of regressions keep their noise. The few sums behind a headline or a mean "
+            + "keep very little. The report hides small counts, but the ledger and totals.csv contain them.");
         yield return new("Register of exact totals", state,
             "The site compares its patients and their values with those of each earlier exact total. Unless they are the same, or differ "
-            + $"by at least {cell:N0} patients, all hospitals add noise. Hospitals that join or leave count too. After a withdrawal or a "
-            + "lost hospital, the study repeats no sum exactly.");
+            + $"by at least {cell:N0} patients, the totals are withheld. Hospitals that join or leave count too, and so do the "
+            + "attempts of one study. A study has one exact table of outcomes.");
     }
 
-    /// <param name="hidesOutcomes">Whether the hospital's patients get no exact table of outcomes.</param>
-    public static IEnumerable<DossierLine> ListRisks(bool hidesOutcomes) =>
-        hidesOutcomes ? ListRisksOfCounts() : [.. ListRisksOfOutcomes(), .. ListRisksOfCounts()];
-
-    private static IEnumerable<DossierLine> ListRisksOfOutcomes()
+    public static IEnumerable<DossierLine> ListRisks()
     {
         yield return new("Exact totals can reveal a patient's outcome",
             "Whoever holds a patient's predictors can find her range of scores. If all patients in it have the same outcome, hers is "
@@ -35,19 +29,15 @@ internal static class ExactTexts
             + "slides, the training sums already reveal more. In a group of two hospitals, each can subtract its own counts and read the "
             + "other's, however small they are. With one, all members read them.");
         yield return new("What an attack on all totals read",
-            "It was tried on made-up groups of 60 patients, with three models and the totals that training patients get. Knowing every "
+            "It was tried on made-up groups of 60 patients, with three models. Knowing every "
             + "patient's scores and predictors, it isolated nobody by subtraction, but solved the sums together for nearly all outcomes.");
-    }
-
-    private static IEnumerable<DossierLine> ListRisksOfCounts()
-    {
         yield return new("A count without outcomes can be 1",
             "The ledger can show that one patient has a score, a value or the end of her follow-up in some range. If a single patient "
             + "differs from all others in a number, its mean gives her value. Neither says who she is.");
         yield return new("Several studies reveal more than one",
             "Of the patients by whom two studies differ, one may be alone in a subgroup, or alone in having a value. "
             + "The register compares two studies at a time, so three or more can still be combined to isolate a patient. Another model on "
-            + "the same patients has other ranges, and two ranges can differ by one patient. Noise after an exact total only blurs "
-            + "their difference. Ask why a further study on the same patients is needed.");
+            + "the same patients has other ranges, and two ranges can differ by one patient. "
+            + "Ask why a further study on the same patients is needed.");
     }
 }

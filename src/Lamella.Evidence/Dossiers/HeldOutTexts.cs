@@ -11,9 +11,6 @@ internal static class HeldOutTexts
         return protocol.IsEvaluation || isExternal;
     }
 
-    /// <summary>Gets whether all patients of a dossier's hospitals have <see cref="HiddenOutcomes"/>.</summary>
-    public static bool HidesAll(DossierSubject subject) => OnlyTests(subject) && subject.Protocol.Analyses!.HidesHeldOut;
-
     /// <summary>Says who can read the totals of each held-out group that the dossier's hospitals are in; empty without any.</summary>
     public static string DescribeMasks(DossierSubject subject)
     {
@@ -27,7 +24,7 @@ internal static class HeldOutTexts
     /// <summary>Describes the message with the totals of a hospital that does not train.</summary>
     public static UpdateMessage DescribeUpdate(DossierSubject subject)
     {
-        var noise = Disclosure.NameNoise(subject.Protocol);
+        var noise = Disclosure.NameNoise(subject.Protocol, PatientGroup.External);
         var protection = IsAlone(subject) ? $"{noise}. All members can read them" : $"{noise} and masks";
         var recipient = IsAlone(subject)
             ? "the coordinator; the totals reach all members through the ledger"
@@ -36,37 +33,22 @@ internal static class HeldOutTexts
         return new(whatFor, recipient, $"counts and sums, with {noise}");
     }
 
-    /// <summary>Says what hides the outcomes of held-out patients; nothing if the dossier's hospitals have none.</summary>
-    public static IEnumerable<DossierProtection> ListProtections(DossierSubject subject, string state)
+    /// <summary>Lists what a steward approves about held-out patients: what hers reveal, and who gets a model of her patients.</summary>
+    public static IEnumerable<DossierLine> ListConditions(StudyProtocol protocol, SiteId site)
     {
-        if (!HasPatients(subject) || !subject.Protocol.Analyses!.HidesHeldOut)
-            yield break;
-
-        var hidden = HiddenOutcomes.Of(subject.Protocol.Task);
-        var noises = Enum.GetValues<OutcomeSum>().Select(hidden.GetNoise).ToList();
-        yield return new("Hidden outcomes of patients who only test", state,
-            $"Every sum that ties their outcomes to scores or predictors has noise of {noises.Min()} to {noises.Max()}, also beside exact "
-            + $"totals. A repeated sum gets the same noise. Curves need {HiddenOutcomes.MinForCurves} such patients, and ratios and "
-            + $"subgroups need {HiddenOutcomes.MinForRatios}. A hospital that only tests needs {HiddenOutcomes.MinForOwnFigures} to give "
-            + "figures under its name: its accuracy and its calibration, both with noise. Its number of each outcome can be inferred.");
-    }
-
-    /// <summary>Says what an attacker can still read about held-out patients.</summary>
-    public static IEnumerable<DossierLine> ListRisks(DossierSubject subject)
-    {
-        if (!HasPatients(subject))
-            yield break;
-        if (!subject.Protocol.Analyses!.HidesHeldOut)
+        var groups = protocol.Plan.Groups;
+        if (groups.HeldOut.Any(group => groups.ListSites(group).Contains(site)))
         {
-            yield return new("The totals reveal the outcomes of patients who only test", "This study has the totals of release 0.6.0. A "
-                + "member who holds these patients' slides and predictors can solve them for every outcome. Ask for a new proposal.");
-            yield break;
+            yield return new("Patients who only test", $"They get exact totals. A member who holds their {protocol.Inputs.Name} knows "
+                + "their scores, and can then infer their outcomes from these totals. Your approval accepts that for this study.");
         }
 
-        yield return new("Patients who only test have no guarantee either", "An attack on all their totals and signed figures knew the "
-            + "scores and predictors of 60 made-up patients, with three models. It guessed up to 15 more outcomes in 100 than the model. "
-            + "More models, a further study, or a new attempt with other patients or hospitals let it guess more. So does knowing "
-            + "other patients' outcomes, or how long each was followed.");
+        if (protocol.ExternalPrivacy is null || !protocol.MainSites.Contains(site))
+            yield break;
+
+        var testers = groups.ListSites(PatientGroup.External).Select(tester => tester.Value).ToList();
+        yield return new("Who gets the models", $"Your approval lets {ReportFormat.List(testers)} receive the models, to test them. These "
+            + "hospitals need not have signed the agreement, and a model can reveal its training patients.");
     }
 
     /// <summary>Gets whether a dossier's hospital is the only one in its group.</summary>
@@ -81,6 +63,4 @@ internal static class HeldOutTexts
         var groups = protocol.Plan.Groups;
         return groups.HeldOut.Any(group => groups.ListSites(group).SequenceEqual([id]));
     }
-
-    private static bool HasPatients(DossierSubject subject) => DescribeMasks(subject).Length > 0;
 }

@@ -30,23 +30,23 @@ internal static class MessageTexts
     /// <summary>Lists the files that the dossier's hospitals send.</summary>
     public static IEnumerable<DossierRelease> ListReleases(DossierSubject subject)
     {
-        var all = ListReleases(subject.Protocol.Plan);
+        var all = ListAllReleases(subject);
         if (!HeldOutTexts.OnlyTests(subject))
             return all;
         var tallies = all.Where(release => release.Round == NameOf(RoundKind.Tally));
         return tallies.Select(release => release with { Masked = !HeldOutTexts.IsAlone(subject) });
     }
 
-    /// <summary>Lists the files of the plan.</summary>
-    public static IEnumerable<DossierRelease> ListReleases(TrainingPlan plan) =>
-        from method in plan.Methods
+    private static IEnumerable<DossierRelease> ListAllReleases(DossierSubject subject) =>
+        from method in subject.Protocol.Plan.Methods
         from release in method.Releases
-        let what = plan.Study.Texts.NameRelease(method, release.Kind)
+        let what = subject.Texts.NameRelease(method, release.Kind)
         let runs = release.Kind == RoundKind.Tally ? 1 : method.TrainedRuns
-        select new DossierRelease(method.Name, NameOf(release.Kind), what, runs * release.Count, release.Bytes, plan.Sum.HidesHospitals,
+        select new DossierRelease(method.Name, NameOf(release.Kind), what, runs * release.Count, release.Bytes,
+            subject.Protocol.Plan.Sum.HidesHospitals,
             release.Protection switch
             {
-                _ when release.Kind == RoundKind.Tally && plan.Recipe.PermitsExactTotals => Disclosure.NameNoise(plan.Study),
+                _ when release.Kind == RoundKind.Tally => subject.Texts.TallyProtection,
                 Protection.Perturbation => "perturbed, without a guarantee",
                 Protection.DifferentialPrivacy => "differential privacy",
                 Protection.None => "no noise",
@@ -55,7 +55,7 @@ internal static class MessageTexts
 
     private static DossierMessage DescribeUpdate(DossierSubject subject)
     {
-        var update = HeldOutTexts.OnlyTests(subject) ? HeldOutTexts.DescribeUpdate(subject) : subject.Protocol.Texts.DescribeUpdate();
+        var update = HeldOutTexts.OnlyTests(subject) ? HeldOutTexts.DescribeUpdate(subject) : subject.Texts.DescribeUpdate();
         var retention = $"at the coordinator: {RetentionTexts.DescribeUpdates(subject)}";
         var message = Describe(EgressKinds.Update.Name, update.WhatFor, update.Recipient, retention);
         if (update.Content is not { } content)

@@ -8,7 +8,6 @@ internal static class ProtectionTexts
     /// <summary>Lists all protections, including those that Lamella lacks.</summary>
     public static IReadOnlyList<DossierProtection> Of(DossierSubject subject)
     {
-        var protocol = subject.Protocol;
         var work = HeldOutTexts.OnlyTests(subject) ? "Testing" : "Training";
         return
         [
@@ -25,13 +24,13 @@ internal static class ProtectionTexts
             new("Confined training", subject.Hospital is null ? ByHospital : subject.Hospital.IsConfined ? On : Off,
                 subject.Hospital?.Worker ?? "If bubblewrap is installed at the hospital, training runs without network access and cannot "
                     + "read keys. To check: site status."),
-            DescribeCell(protocol),
+            DescribeCell(subject),
             new("Two people approve", subject.Hospital is null ? ByHospital : subject.Hospital.Policy.RequiredApprovers > 1 ? On : Off,
                 "The hospital's policy can require that a second person approves."),
             new("Purging", subject.Hospital is null ? ByHospital : subject.Hospital.Policy.RetentionDays is null ? Off : On,
                 "The site can delete a study's files automatically, a set number of days after its end. A person can delete them at any "
                     + "time after the end."),
-            .. protocol.Texts.ListProtections(subject),
+            .. subject.Texts.ListProtections(subject),
             new("Encryption at rest", None, "Not available. Only the owner's account can read the folders; use the operating "
                 + "system to encrypt the disks."),
         ];
@@ -48,13 +47,13 @@ internal static class ProtectionTexts
         return [new("Secure aggregation", On, masks), ConfirmedKeys(subject.Hospital?.History)];
     }
 
-    private static DossierProtection DescribeCell(StudyProtocol protocol)
+    private static DossierProtection DescribeCell(DossierSubject subject)
     {
         const string Name = "Smallest cell";
-        var cell = protocol.Reporting.MinimumCell;
+        var cell = subject.Protocol.Reporting.MinimumCell;
         if (cell <= 1)
             return new(Name, Off, "The protocol does not withhold results on few patients.");
-        return new(Name, On, protocol.Texts.DescribeSmallestCell(cell));
+        return new(Name, On, subject.Texts.DescribeSmallestCell(cell));
     }
 
     private static DossierProtection ConfirmedKeys(DossierHistory? history)

@@ -6,7 +6,7 @@ internal static class RecipientTexts
     /// <summary>Gets what the coordinator sees of one hospital.</summary>
     public static string CoordinatorSees(DossierSubject subject)
     {
-        var seen = subject.Protocol.Texts.DescribeCoordinator(subject);
+        var seen = subject.Texts.DescribeCoordinator(subject);
         return $"{seen} {HeldOutTexts.DescribeMasks(subject)}".TrimEnd();
     }
 
@@ -23,16 +23,16 @@ internal static class RecipientTexts
     public static IReadOnlyList<DossierLine> Of(DossierSubject subject)
     {
         var protocol = subject.Protocol;
-        var exposures = subject.Hospital is { } hospital ? protocol.Texts.ListExposures(hospital.Situation) : [];
+        var exposures = subject.Hospital is { } hospital ? subject.Texts.ListExposures(hospital.Situation) : [];
         List<DossierLine> lines =
         [
             new("Only the hospital", "The slides, the tables and the patients' ids. Others may still compute outcomes: see the risks."),
             new("The coordinator", CoordinatorSees(subject)),
         ];
         if (!HeldOutTexts.OnlyTests(subject))
-            lines.Add(new("The other hospitals", protocol.Texts.DescribePartners()));
+            lines.Add(new("The other hospitals", subject.Texts.DescribePartners()));
         lines.Add(new("All members", string.Join(' ', exposures.Prepend(AuditTexts.DescribeUnmasked(protocol)))));
-        if (protocol.Texts.Trains(site: null))
+        if (subject.Texts.Trains(site: null))
             lines.Add(new("Whoever gets the model", DescribeModelAndReport(protocol)));
         return lines;
     }

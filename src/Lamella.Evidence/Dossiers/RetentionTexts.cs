@@ -24,7 +24,7 @@ internal static class RetentionTexts
         new("egress log: every message sent", "hospital", Open),
         new("register of released sums: the sums, and keyed hashes of the patients behind them", "hospital",
             $"{Open}; it prevents a second sum that would reveal single patients"),
-        .. subject.Protocol.Texts.ListRecords(),
+        .. subject.Texts.ListRecords(),
         new("who approved, rejected or revoked, and with which account", "hospital", Open),
         new("copy of the ledger", "hospital", $"{Open}; deleting an entry would break the chain of hashes"),
         new(HeldOutTexts.OnlyTests(subject) ? "files of totals" : "updates", "coordinator",

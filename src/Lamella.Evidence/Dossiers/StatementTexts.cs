@@ -26,6 +26,9 @@ internal static class StatementTexts
             ("refusedBy", $"name of the person ({Free})"), ("reason", $"the reason, if the hospital gives one ({Free})"))),
         ("change-requested", "A person at the hospital asks for a change to the study, before deciding on it.", Fields(("study", Study),
             ("requestedBy", $"name of the person ({Free})"), ("reason", $"what should change, and why ({Free})"))),
+        ("recipient-approved", "A person at the hospital lets a further hospital receive the study's models, to test them. This is a "
+            + "later decision of its own.", Fields(("study", Study), ("recipient", "name of that hospital"),
+                ("approver", $"name of the person ({Free})"))),
         ("approval-revoked", "A person at the hospital revokes "
             + "its approval of the study.", Fields(("study", Study), ("revokedBy", $"name of the person ({Free})"),
                 ("reason", $"the reason, if the hospital gives one ({Free})"))),
@@ -79,11 +82,11 @@ internal static class StatementTexts
     ];
 
     private static string Use(DossierSubject subject, string statement, string field) =>
-        subject.Protocol.Texts.FindUse(statement, field) ?? GetUsualUse(subject, statement, field);
+        subject.Texts.FindUse(statement, field) ?? GetUsualUse(subject, statement, field);
 
     private static string GetUsualUse(DossierSubject subject, string statement, string field) => (statement, field) switch
     {
-        ("question-answered", _) => FieldUse.NotAsked,
+        ("question-answered" or "recipient-approved", _) => FieldUse.NotAsked,
         ("update-submitted", "loss" or "holdoutLoss" or "holdoutSamples") when HeldOutTexts.OnlyTests(subject) => FieldUse.NotAsked,
         ("update-submitted", "loss") => Loss(subject, SiteMetrics.TrainingLoss),
         ("update-submitted", "holdoutLoss" or "holdoutSamples") => Loss(subject, SiteMetrics.HoldoutLoss),

@@ -9,7 +9,7 @@ internal sealed class StudyBrief(StudyProtocol protocol, SiteId site, HospitalSi
     /// <summary>The numbers of variables, and of other hospitals, that are named.</summary>
     private const int MaxVariables = 12, MaxPartners = 5;
 
-    private readonly RecipeTexts texts = protocol.Texts;
+    private readonly RecipeTexts texts = protocol.GetTexts(site);
 
     /// <summary>Gets what the check with the hospital's data has found; null before it.</summary>
     public HospitalTrial? Trial { get; init; }

@@ -39,9 +39,9 @@ internal static class SummaryTexts
     /// <summary>Lists what the trial attacks found, and what the hospital's other studies add.</summary>
     public static IReadOnlyList<DossierLine> ListRisks(DossierSubject subject)
     {
-        var risks = subject.Protocol.Texts.ListMainRisks(subject).ToList();
+        var risks = subject.Texts.ListMainRisks(subject).ToList();
         if (subject.Hospital is { } hospital)
-            risks.AddRange(subject.Protocol.Texts.ListConditions(hospital.Site, hospital.Situation));
+            risks.AddRange(subject.Texts.ListConditions(hospital.Site, hospital.Situation));
         if (subject.Hospital?.PolicyObjection is { } objection)
             risks.Add(new("The hospital's policy", $"It forbids this study: {objection}"));
         return risks;

@@ -12,8 +12,10 @@ internal static class TallyTexts
             ? $"For each model, up to {rounds} sums give the report's figures. All members can read them. The hospital adds {noise}."
             : $"For each model, up to {rounds} masked sums give the report's figures. Half of the hospitals together add {noise}.";
         var analyses = ListAnalyses(subject.Protocol).Select(analysis => $"{ReportFormat.Capital(analysis)}.");
-        var added = plans.SelectMany(plan => plan.All).Select(tally => tally.Words).Where(words => words.Length > 0).Distinct();
-        return string.Join(' ', [sums, .. analyses, $"A patient adds: {string.Join("; ", added)}."]);
+        var isPrivate = subject.Texts is GuaranteeTexts;
+        var own = plans.SelectMany(plan => plan.All.Where(tally => plan.FindPrivate(tally.Group) is not null == isPrivate));
+        var added = own.Select(tally => tally.Words).Where(words => words.Length > 0).Distinct();
+        return string.Join(' ', [sums, .. isPrivate ? [] : analyses, $"A patient adds: {string.Join("; ", added)}."]);
     }
 
     /// <summary>Names the ratios, subgroups and risk groups of a study.</summary>

@@ -55,6 +55,7 @@ internal static class EventDescriber
             + $"{(x.Metrics.IsEmpty ? "none" : List(x.Metrics))}.",
         StudyRefused x => $"{x.Site} rejects study {Short(x.Study)} ({x.RefusedBy}): {x.Reason}",
         TissueReported x => $"{x.Site} reports its tissue review for study {Short(x.Study)}: {x.Turn.ToString().ToLowerInvariant()}",
+        RecipientApproved x => $"{x.Site} lets {x.Recipient} test the models of study {Short(x.Study)} ({x.Approver})",
         ChangeRequested x => $"{x.Site} asks for a change to study {Short(x.Study)} ({x.RequestedBy}): {x.Reason}",
         QuestionAnswered x => x.Counts is null ? $"{x.Site} declines question {Short(x.Study)} ({x.AnsweredBy}): {x.Reason}"
             : $"{x.Site} answers question {Short(x.Study)} with noisy counts ({x.AnsweredBy}).",

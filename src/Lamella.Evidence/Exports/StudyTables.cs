@@ -27,11 +27,12 @@ internal static class StudyTables
             writer.WriteLine(string.Join(',', row.Select(cell => CsvCell.Write($"{cell}"))));
     });
 
-    /// <summary>Writes the totals of the tally. They are about all hospitals together, so their first column is empty.</summary>
+    /// <summary>Writes the totals that have any sum. They are about all hospitals together, so their first column is empty.</summary>
     public static void WriteTotals(string folder, ReportModel model) => Write(
         Path.Combine(folder, TotalsName),
         ["site", "tally", "cell", "total"],
-        from total in model.Protocol.Plan.Methods[0].Tally!.SelectSent(model.Tally!.Totals)
+        from total in model.Tally!.Totals
+        where total.Cells.Any(cell => cell != 0)
         from cell in total.Cells.Index()
         select (object?[])[null, total.Name, cell.Index, cell.Item]);
 

@@ -60,8 +60,8 @@ internal static partial class ProtocolYaml
 
         if (root["secureAggregation"] is JsonObject masks && masks.Remove("blur", out var perturbs))
             masks["perturbation"] = perturbs;
-        if (root["privacy"] is JsonObject privacy && (int?)privacy["sharedBy"] == 1)
-            privacy.Remove("sharedBy");
+        foreach (var privacy in new[] { root["privacy"], root["externalPrivacy"] }.Where(node => (int?)node?["sharedBy"] == 1))
+            privacy!.AsObject().Remove("sharedBy");
 
         if (protocol.Models is { } models)
             MoveIntoModels(root, models);

@@ -14,10 +14,10 @@ internal sealed record EffectFindings
     public required string RatioName { get; init; }
 
     /// <summary>Gets the score that the ratios of subgroups are about.</summary>
-    public required string ScoreName { get; init; }
+    public string ScoreName { get; init; } = "model\u2019s score";
 
     /// <summary>Gets whether the first term of <see cref="Alone"/> and <see cref="Adjusted"/> is the slide score.</summary>
-    public required bool HasSlideScore { get; init; }
+    public bool HasSlideScore { get; init; }
 
     /// <summary>Gets whether the slide score in <see cref="Adjusted"/> is adjusted for all clinical predictors instead.</summary>
     public bool IsSlideScoreFullyAdjusted { get; init; }
@@ -26,21 +26,21 @@ internal sealed record EffectFindings
     public required double VarianceFactor { get; init; }
 
     /// <summary>Gets the reasons for which a ratio or a subgroup's figure is null.</summary>
-    public required string WhyWithheld { get; init; }
+    public string WhyWithheld { get; init; } = "";
 
     /// <summary>Gets the terms of the regressions with one variable each.</summary>
-    public required ImmutableArray<Effect> Alone { get; init; }
+    public ImmutableArray<Effect> Alone { get; init; } = [];
 
     /// <summary>Gets the same terms in the regression with all of them; empty without one.</summary>
-    public required ImmutableArray<Effect> Adjusted { get; init; }
+    public ImmutableArray<Effect> Adjusted { get; init; } = [];
 
     /// <summary>Gets each risk group but the lowest, against that.</summary>
-    public required ImmutableArray<Effect> RiskGroups { get; init; }
+    public ImmutableArray<Effect> RiskGroups { get; init; } = [];
 
-    public required ImmutableArray<SubgroupEffect> Subgroups { get; init; }
+    public ImmutableArray<SubgroupEffect> Subgroups { get; init; } = [];
 
     /// <summary>Gets the curve of each risk group, from the lowest risk; empty in other tasks.</summary>
-    public required ImmutableArray<RiskCurve> Curves { get; init; }
+    public ImmutableArray<RiskCurve> Curves { get; init; } = [];
 
     /// <summary>Gets the scores at which further risk groups begin; null in other tasks, or if these patients were cut again.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -59,8 +59,12 @@ internal sealed record EffectFindings
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? CurvesAbsence { get; init; }
 
+    /// <summary>Gets the fewest patients at risk with whom a curve goes on, or whom a step joins.</summary>
+    [JsonIgnore]
+    public int MinAtRisk { get; init; } = Tally.MinGroup;
+
     /// <summary>Gets the test of the risk groups; null if it would be mostly noise.</summary>
-    public required LogRankTest? LogRank { get; init; }
+    public LogRankTest? LogRank { get; init; }
 
     /// <summary>Gets whether the sizes of regressions and subgroups have no noise.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]

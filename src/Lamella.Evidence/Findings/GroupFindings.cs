@@ -52,11 +52,17 @@ internal sealed record GroupFindings(PatientGroup Group)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsExact => Flow is { CountNoise: 0 };
 
-    /// <summary>Gets why the totals are not exact; null if they are, or if the protocol permits no exact ones.</summary>
+    /// <summary>Gets why the group has no exact totals; null if no hospital has objected.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ExactObjection? Objection { get; init; }
 
     public required PredictionCurves Curves { get; init; }
+
+    /// <summary>
+    /// Gets how the released model was calibrated on these patients, whose own figures are from before; null if it was not.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Rescaling? Rescaling { get; init; }
 
     /// <summary>Gets the curves of the clinical model on the same patients; null without one.</summary>
     public PredictionCurves? ClinicalCurves { get; init; }
@@ -85,12 +91,35 @@ internal sealed record GroupTotals
     /// <summary>Gets whether the hospitals agreed to exact totals.</summary>
     public bool IsExact { get; init; }
 
+    /// <summary>Gets whether they have differential privacy.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsPrivate { get; init; }
+
+    /// <summary>Gets the sentence that says what the curves follow from.</summary>
+    public string Source { get; init; } = "";
+
+    /// <summary>Gets what the main methods say about them; null for patients at hand.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Summary { get; init; }
+
+    /// <summary>Gets what the supplement says about their noise; null for nothing.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Method { get; init; }
+
+    /// <summary>Gets the limit that their noise sets; null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Limit { get; init; }
+
     /// <summary>Gets whether the flow of patients, their outcomes and their table have no noise.</summary>
     public bool HasExactCounts { get; init; }
 
-    /// <summary>Gets whether every sum that ties outcomes to scores has noise, also beside exact counts.</summary>
+    /// <summary>Gets whether every sum that ties outcomes to scores has noise, as held-out patients had in release 0.7.0.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HidesOutcomes { get; init; }
+
+    /// <summary>Gets the standard deviation of the noise on the group's main figure; null if it is too small to show.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public double? FigureNoise { get; init; }
 
     /// <summary>Gets the standard deviation of the noise on a count.</summary>
     public double CountNoise { get; init; }

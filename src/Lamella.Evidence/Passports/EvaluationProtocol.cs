@@ -17,15 +17,33 @@ internal static class EvaluationProtocol
     }
 
     /// <summary>Creates the protocol, with masks and the analyses of the model's study. Its reader says what cannot be tested.</summary>
-    /// <param name="riskCuts">Those of the model's passport; null without any.</param>
-    public static StudyProtocol Create(StudyProtocol trained, string strategy, string name, IEnumerable<string> sites, StartSpec start,
-        ImmutableArray<double>? riskCuts = null)
+    /// <param name="passport">Null for a file of weights.</param>
+    /// <param name="epsilon">That of the hospitals' guarantee; null if they send exact totals.</param>
+    public static StudyProtocol Create(StudyProtocol trained, string name, IEnumerable<string> sites, StartSpec start,
+        ModelPassport? passport = null, double? epsilon = null)
     {
-        var analyses = (trained.Analyses ?? new AnalysesSpec()) with { RiskCuts = riskCuts };
-        return RetiredStudies.RemoveKeys(Strip(trained, strategy, name, sites, start)) with
+        var strategy = passport?.Strategy ?? trained.Strategies[0].Name;
+        var analyses = (trained.Analyses ?? new AnalysesSpec()) with
+        {
+            Version = AnalysesSpec.NewestVersion,
+            Exact = null,
+            EarlierModel = null,
+            MeasureScale = null,
+            RiskCuts = passport?.RiskCuts,
+        };
+        var test = RetiredStudies.RemoveKeys(Strip(trained, strategy, name, sites, start)) with
         {
             SecureAggregation = new SecureAggregationSpec(),
-            Analyses = analyses with { EarlierModel = null, MeasureScale = null, Version = AnalysesSpec.NewestVersion, Exact = true },
+            Analyses = analyses,
+        };
+        if (epsilon is not { } bound)
+            return test;
+
+        // Private sums have no ratios, subgroups or thresholds.
+        return test with
+        {
+            ExternalPrivacy = new PrivacySpec { Epsilon = bound },
+            Analyses = analyses.KeepPrivate() with { SlideMirror = passport?.SlideMirror },
         };
     }
 
@@ -55,6 +73,7 @@ internal static class EvaluationProtocol
                 ? new SeededSplit(1.0 / Math.Max(2, folds)) : trained.Split,
             OneComputer = null,
             Privacy = null,
+            ExternalPrivacy = null,
             Model = trained.Model with { Members = FoldFits.CountMembers(trained) is > 1 and var members ? members : null },
             Training = trained.Training with { Rounds = 0, EarlyStopping = null },
             Strategies = [trained.Strategies.First(s => s.Name == strategy) with { Rounds = null }],

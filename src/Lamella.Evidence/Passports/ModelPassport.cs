@@ -69,7 +69,7 @@ internal sealed record ModelPassport
     public required string Written { get; init; }
 
     /// <summary>
-    /// Gets the SHA-256 of the weights as the study trained them, if the passport has others for a scale with noise; otherwise null.
+    /// Gets the SHA-256 of the weights as the study trained them, if the passport has rescaled or converted them; otherwise null.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? TrainedSha256 { get; init; }
@@ -83,6 +83,18 @@ internal sealed record ModelPassport
     /// <summary>Gets the scores at which a survival model's further risk groups begin; null if its study has fixed none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<double>? RiskCuts { get; init; }
+
+    /// <summary>Gets how the trained model was calibrated; null if it was not. The passport's weights contain it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Rescaling? Rescaling { get; init; }
+
+    /// <summary>Gets whether held-out patients have refuted the risks of a private model, so that new patients get ranks.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool GivesRanks { get; init; }
+
+    /// <inheritdoc cref="AnalysesSpec.SlideMirror"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<double>? SlideMirror { get; init; }
 
     /// <summary>Gets the SHA-256 of each file beside the passport.</summary>
     public ImmutableSortedDictionary<string, string> Files { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
@@ -115,6 +127,8 @@ internal sealed record ModelPassport
             results = [.. ListOverall(findings), .. results.Where(r => ScopeNames.SiteOf(r.Scope) is not null)];
 
         var developed = findings.Effects.FirstOrDefault(one => one.Group == PatientGroup.Development);
+        var training = protocol.HasOlderTotals ? null : model.ListGroups().FirstOrDefault()?.Estimates;
+        var rescaling = training?.Rescaling;
         long CountPatients(Participation part) => withheld.Sizes.Contains(part.Site) ? 0 : part.Samples;
         var passport = new ModelPassport
         {
@@ -137,7 +151,10 @@ internal sealed record ModelPassport
             Limits = findings.Limits,
             Written = view.Course.Written,
             Features = protocol.Inputs.Bags is { } bags ? view.Course.Features ?? bags.DeclaredContract?.ToFeatureContract() : null,
-            RiskCuts = developed?.RiskCuts is [_, ..] cuts ? cuts : null,
+            RiskCuts = developed?.RiskCuts is [_, ..] cuts ? rescaling?.ApplyToCuts(cuts) ?? cuts : null,
+            Rescaling = rescaling,
+            GivesRanks = training is not null && protocol is { IsPrivate: true, Task: not SurvivalTask } && IsRefuted(view),
+            SlideMirror = training is { HasOnlySize: false } ? training.Plan.ReadMirror(training.Totals) : null,
         };
         passport = AddOrigin(passport, view);
         if (passport.RiskCuts is { } borders)
@@ -166,6 +183,8 @@ internal sealed record ModelPassport
         SurvivalTask => "A score of risk. It ranks patients; it is no probability of survival.",
         _ => $"The value of {task.OutcomeVariables[0]}.",
     };
+
+    private static bool IsRefuted(ReportView view) => view.Findings.Warnings.Any(warning => warning.Kind == WarningKind.Calibration);
 
     private static ModelPassport AddOrigin(ModelPassport passport, ReportView view)
     {

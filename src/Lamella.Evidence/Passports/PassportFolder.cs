@@ -82,14 +82,22 @@ internal sealed class PassportFolder
         if (protocol.Inputs.Bags?.Extraction is { } extraction)
             Add(Extraction, stream => stream.Write(Encoding.UTF8.GetBytes(ContractText.Write(extraction))));
         Add(Weights, weights.CopyTo);
-        if (totals is { } exact && protocol.Training.KeepLocal.IsEmpty)
+        var exact = protocol.Training.KeepLocal.IsEmpty ? totals : null;
+        if (exact is not null || passport.Rescaling is not null)
         {
-            var manifest = UpdateLayout.ShapeOf(protocol).Finished;
-            var trained = Safetensors.Read(new MemoryStream(File.ReadAllBytes(Path.Combine(folder, Weights))), manifest, "The model");
-            passport = passport with { TrainedSha256 = files[Weights], Privacy = passport.Privacy.Add(DescribeScale(protocol)) };
-            totals = PublishedScale.AddNoise(protocol, exact);
-            Add(Weights, stream => Safetensors.Write(stream, manifest, PublishedScale.Convert(protocol, trained, exact, totals)));
-            Add(Totals, totals.Write);
+            var shape = UpdateLayout.ShapeOf(protocol);
+            var trained = Safetensors.Read(new MemoryStream(File.ReadAllBytes(Path.Combine(folder, Weights))), shape.Finished, "The model");
+            var released = passport.Rescaling?.ApplyToWeights(shape, trained) ?? trained;
+            passport = passport with { TrainedSha256 = files[Weights] };
+            if (exact is not null)
+            {
+                passport = passport with { Privacy = passport.Privacy.Add(DescribeScale(protocol)) };
+                totals = PublishedScale.AddNoise(protocol, exact);
+                released = PublishedScale.Convert(protocol, released, exact, totals);
+                Add(Totals, totals.Write);
+            }
+
+            Add(Weights, stream => Safetensors.Write(stream, shape.Finished, released));
         }
 
         if (IsWhole(protocol))

@@ -15,6 +15,10 @@ internal sealed record PredictionList(string Title, string Predicts, ImmutableAr
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsAdjusted { get; init; }
 
+    /// <summary>Gets whether the scores are ranks among these patients.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool AreRanks { get; init; }
+
     /// <summary>Gets the adjustment that was fitted to these patients; null for none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public AdjustmentFit? Fit { get; init; }

@@ -11,7 +11,7 @@ internal sealed record StudyCounts(int SmallestCell, bool FiguresShowOutcomes, I
 /// <param name="Hospitals">The hospitals whose own figure is about patients of this group.</param>
 internal sealed record GroupCounts(PatientGroup Group, int Patients, ImmutableArray<HospitalCounts> Hospitals)
 {
-    /// <inheritdoc cref="TalliedFigures.UnhiddenPatients"/>
+    /// <inheritdoc cref="GroupEstimates.UnhiddenPatients"/>
     public int UnhiddenPatients { get; init; }
 
     /// <summary>Gets the patients of each outcome; null if no file has them.</summary>

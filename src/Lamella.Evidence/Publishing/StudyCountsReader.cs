@@ -32,11 +32,11 @@ internal sealed class StudyCountsReader(IReadOnlyList<ReportModel> models)
     {
         var hospitals = first.Sites.Where(site => FindGroup(site) == group).Select(ReadHospital).ToImmutableArray();
         var counts = new GroupCounts(group, hospitals.Sum(hospital => hospital.Patients), hospitals);
-        var tallied = new List<(StudyProtocol Model, TalliedFigures Totals)>();
+        var tallied = new List<IEvaluator>();
         foreach (var model in models)
         {
-            if (model.ListGroups().Find(totals => totals.Group == group && totals.IsCountExact) is { } totals)
-                tallied.Add((model.Protocol, totals));
+            if (model.ListGroups().Find(one => one.Estimates.Group == group && one.Estimates.IsCountExact) is { } evaluator)
+                tallied.Add(evaluator);
         }
 
         if (tallied.Count > 0)
@@ -50,16 +50,16 @@ internal sealed class StudyCountsReader(IReadOnlyList<ReportModel> models)
         return counts with { Outcomes = [.. outcomes] };
     }
 
-    private GroupCounts AddTotals(GroupCounts counts, List<(StudyProtocol Model, TalliedFigures Totals)> tallied)
+    private GroupCounts AddTotals(GroupCounts counts, List<IEvaluator> tallied)
     {
-        var totals = tallied[0].Totals;
-        var exact = tallied.SelectMany(one => new ExactCounts(one.Model, one.Totals).List()).DistinctBy(part => part.Key);
+        var totals = tallied[0].Estimates;
+        var exact = tallied.SelectMany(one => one.ListExactCounts()).DistinctBy(part => part.Key);
         return counts with
         {
             Patients = totals.Patients,
             UnhiddenPatients = totals.UnhiddenPatients,
             Hospitals = [.. counts.Hospitals.Select(hospital => hospital with { IsInTotals = IsInTotals(hospital) })],
-            Outcomes = totals.HasCharacteristics ? totals.Outcomes : null,
+            Outcomes = totals.Outcomes,
             Exact = exact.ToImmutableDictionary(part => part.Key, part => part.Counts),
             Shares = totals.Overall?.ClassSizes.Select(size => (size.With / totals.Patients, size.Without / totals.Patients)).ToArray(),
         };

@@ -3,7 +3,7 @@ namespace Lamella.Evidence;
 /// <summary>Says in words what an epsilon bounds, and on what it depends.</summary>
 internal sealed class EpsilonWords(TrainingPlan plan)
 {
-    private readonly PrivacySpec guarantee = plan.Guarantee!;
+    private readonly PrivacySpec guarantee = (plan.Guarantee ?? plan.Study.ExternalPrivacy)!;
 
     /// <summary>Gets why the results of a simulation must not be published as private.</summary>
     public string Simulated => $"This simulation gives no privacy guarantee. It shows what the noise of epsilon {guarantee.Epsilon:0.##} "

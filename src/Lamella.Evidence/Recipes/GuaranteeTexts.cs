@@ -2,12 +2,10 @@ using static Lamella.Evidence.ProtectionTexts;
 
 namespace Lamella.Evidence;
 
-/// <summary>What the <see cref="GuaranteeRecipe"/> tells researchers, hospitals and the readers of its report.</summary>
+/// <summary>What researchers, hospitals and the readers of a report are told about patients who have the guarantee.</summary>
 internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(protocol)
 {
     public const string Testing = "Each training patient was tested without her own contribution to the model\u2019s coefficients.";
-
-    public const string Noisy = "Differential privacy adds noise to this figure, so rely on its interval, which includes the noise.";
 
     public const string TissueCounts = "Tissue counts are outside the study\u2019s differential privacy. They have no noise, so only "
         + "hospitals with the consortium\u2019s agreement send them.";
@@ -16,13 +14,15 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
         + "steward sends under an agreement, other studies, or the dictionary's codes, typical values and spreads if they were drafted "
         + "from these patients. Answers to questions cost extra. So does a new attempt, which needs a new approval.";
 
-    private double Epsilon => Plan.Guarantee!.Epsilon;
+    private double Epsilon => (Plan.Guarantee ?? Protocol.ExternalPrivacy)!.Epsilon;
 
-    private string Promise => Plan.Recipe.DescribeGuarantee();
+    private string Promise =>
+        Protocol.ExternalPrivacy is { } ofTesters ? Disclosure.DescribeGuaranteeOfTesters(ofTesters) : Plan.Recipe.DescribeGuarantee();
 
-    private PrivateTraining Method => (PrivateTraining)Plan.Methods[0];
+    /// <summary>Gets the private training; null if only the hospitals that test have the guarantee.</summary>
+    private PrivateTraining? Method => Plan.Methods[0] as PrivateTraining;
 
-    private string Training => $"{(Method.IsNetwork ? "one attention network" : "one regression")} in {Method.Schedule.Rounds} rounds";
+    private string Training => $"{(Method!.IsNetwork ? "one attention network" : "one regression")} in {Method.Schedule.Rounds} rounds";
 
     private EpsilonWords Words => new(Plan);
 
@@ -34,21 +34,27 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
 
     public override IEnumerable<string> ListPrivacySettings()
     {
-        var details = PrivateTally.HasFullReport(Protocol) ? " Held-out patients also give coarse curves and its calibration." : "";
+        if (Method is null)
+            yield break;
+
+        var details = PrivateReports.HasDetails(Protocol) ? " Held-out patients also give coarse curves and its calibration." : "";
         yield return $"'privacy' replaces the file's models, training, folds and analyses by {Training}, and its accuracy.{details} There "
             + "are no ratios or subgroups, and only each hospital sees how its own model does.";
         yield return Outside;
     }
 
-    public override string DescribeForecast(int patients) => Method.IsNetwork
+    public override string DescribeForecast(int patients) => Method!.IsNetwork
         ? $"Three quarters of the {patients:N0} training patients trained, and the others were tested."
         : $"Measured on the {patients:N0} training patients, each {DescribeOwnTest()}.";
 
-    public override string DescribeOwnTest() => Method.IsNetwork ? "only if she is held out" : "without her own outcome";
+    public override string DescribeOwnTest() => Method is { IsNetwork: false } ? "without her own outcome" : "only if she is held out";
 
-    public override string DescribeTesting(int training, int heldOut) => Method.IsNetwork
-        ? $"{training:N0} patients train, and {heldOut:N0} only test the model."
-        : $"{training:N0} patients train, and each is tested {DescribeOwnTest()}.";
+    public override string? DescribeTesting(int training, int heldOut) => Method switch
+    {
+        null => null,
+        { IsNetwork: true } => $"{training:N0} patients train, and {heldOut:N0} only test the model.",
+        _ => $"{training:N0} patients train, and each is tested {DescribeOwnTest()}.",
+    };
 
     public override string DescribeRebuilt(UpdateLeak? leak) =>
         "No trial attack is run on updates with noise: differential privacy bounds every attack on them.";
@@ -72,7 +78,8 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
             yield return "For patients who were also in the earlier study, the privacy costs add up.";
     }
 
-    public override string SummariseModel(MembershipRisk? risk) => ModelRiskTexts.WithGuarantee;
+    public override string SummariseModel(MembershipRisk? risk) =>
+        Method is null ? "The model is not trained on this hospital's patients." : ModelRiskTexts.WithGuarantee;
 
     public override IEnumerable<DossierLine> ListConditions(SiteId site, HospitalSituation situation) =>
         Words.ListConditions(site, situation);
@@ -96,7 +103,10 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
         }
         else
         {
-            yield return new("trains", "nothing: it tests the model that the other hospitals have trained");
+            var model = Protocol.IsEvaluation
+                ? $"the finished model {Readable.Hash(Protocol.Start!.Model)}, which the site checks"
+                : "the model that the other hospitals have trained";
+            yield return new("trains", $"nothing: it tests {model}");
             yield return new("leaves", ForReport);
         }
 
@@ -165,6 +175,8 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
     public override string Locate(DossierSubject subject, Variable variable) =>
         "at the hospital; sums over patients leave with the noise of differential privacy";
 
+    public override string TallyProtection => "differential privacy";
+
     public override string NameRelease(TrainingMethod method, RoundKind kind) => kind switch
     {
         RoundKind.Training => "bounded sums over all training patients",
@@ -174,16 +186,20 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
 
     public override IReadOnlyList<DossierShare> ListSpending()
     {
-        var method = Method;
-        List<DossierShare> shares = [new("The hospital's number of training patients", TrainingPlan.CountShare, HeldOut: 0)];
-        foreach (var sums in method.Schedule.Sums.GroupBy(sum => sum.Words, sum => sum.Share))
-            shares.Add(new($"Fit: {sums.Key}", method.FitShare * sums.Sum(), HeldOut: 0));
-        var ofTraining = method.Report.List(PatientGroup.Development).ToLookup(sum => sum.Words, sum => sum.Share);
-        var heldOutSums = Plan.Groups.HeldOut.Take(1).SelectMany(group => method.Report.List(group));
+        List<DossierShare> shares = [];
+        if (Method is { } method)
+        {
+            shares.Add(new("The hospital's number of training patients", TrainingPlan.CountShare, HeldOut: 0));
+            foreach (var sums in method.Schedule.Sums.GroupBy(sum => sum.Words, sum => sum.Share))
+                shares.Add(new($"Fit: {sums.Key}", method.FitShare * sums.Sum(), HeldOut: 0));
+        }
+
+        var tally = Plan.Methods.First(model => Protocol.HasExactTable(model.Name)).Tally!;
+        var ofTraining = (tally.FindPrivate(PatientGroup.Development)?.Sums ?? []).ToLookup(sum => sum.Words, sum => sum.Share);
+        var heldOutSums = Plan.Groups.HeldOut.Take(1).SelectMany(group => tally.FindPrivate(group)!.Sums);
         var ofHeldOut = heldOutSums.ToLookup(sum => sum.Words, sum => sum.Share);
         foreach (var words in ofTraining.Concat(ofHeldOut).Select(sums => sums.Key).Distinct())
-            shares.Add(new($"Report: {words}", method.ReportShare * ofTraining[words].Sum(), ofHeldOut[words].Sum()));
-
+            shares.Add(new($"Report: {words}", (Method?.ReportShare ?? 0) * ofTraining[words].Sum(), ofHeldOut[words].Sum()));
         return shares;
     }
 
@@ -247,7 +263,8 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
             yield break;
         }
 
-        yield return $"The model and the figures over all hospitals have differential privacy (epsilon {Epsilon}, delta 1e-5): {Mechanism}";
+        var covered = Method is null ? "The figures of the external hospitals" : "The model and the figures over all hospitals";
+        yield return $"{covered} have differential privacy (epsilon {Epsilon}, delta 1e-5): {Mechanism}";
         yield return Promise.Replace('\'', '\u2019');
         foreach (var sentence in Words.DescribeAttempts(view.Course.Attempts))
             yield return sentence;
@@ -255,7 +272,7 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
 
     public override IEnumerable<string> ListLimits(ReportView view)
     {
-        var lacking = PrivateTally.HasFullReport(Protocol)
+        var lacking = PrivateReports.HasDetails(Protocol)
             ? "Only held-out patients give curves, which are coarse. The study has no ratios or subgroups."
             : "The study has no curves, ratios or subgroups, and does not check whether its predictions are calibrated.";
         yield return $"The privacy budget pays for few figures. {lacking} Counts of patients over all hospitals have noise.";

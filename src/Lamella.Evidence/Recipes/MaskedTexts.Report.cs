@@ -9,6 +9,12 @@ internal sealed partial class MaskedTexts
         const string Unmasked = "Results on each hospital\u2019s test patients were not masked.";
         foreach (var sentence in DescribeMasks(Unmasked))
             yield return sentence;
+        if (Protocol.ExternalPrivacy is not null)
+        {
+            foreach (var sentence in new GuaranteeTexts(Protocol).DescribePrivacy(view).Except(DescribeMasks()))
+                yield return sentence;
+        }
+
         if (Plan.RepeatsSteps)
             yield return "Every hospital repeated each step of a regression from the signed sums.";
         if (Plan.PerturbsGradients)

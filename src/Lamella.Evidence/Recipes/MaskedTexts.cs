@@ -8,11 +8,7 @@ internal sealed partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(
     /// <summary>The share of recognised patients from which the risk is grave.</summary>
     private const int GravePercent = 50;
 
-    private bool MayBeExact => Plan.Recipe.PermitsExactTotals;
-
     private bool WithholdsSmallGroups => Protocol.Reporting.MinimumCell > 1;
-
-    private string NoiseOfTotals => Disclosure.NameNoise(Protocol);
 
     // 1. The checks
 
@@ -55,8 +51,7 @@ internal sealed partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(
     {
         yield return "A member of the consortium may work out a patient's outcome from the test results.";
         yield return "Knowing all other patients in a total is enough.";
-        if (MayBeExact)
-            yield return $"If the counts are exact, holding her {Protocol.Inputs.Name} can be enough.";
+        yield return $"The counts are exact, so holding her {Protocol.Inputs.Name} can be enough.";
         yield return "A model that was built to single her out can reveal her outcome, and so can a test that is repeated after she "
             + "withdraws consent. No trial attack measures this.";
     }
@@ -167,6 +162,8 @@ internal sealed partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(
         yield return new("What the agreement gives up", Disclosure.WhatAgreementGivesUp);
         if (situation.Totals is { } totals)
             yield return new("Exact totals", totals.Describe(Protocol.Reporting.MinimumCell));
+        foreach (var condition in HeldOutTexts.ListConditions(Protocol, site))
+            yield return condition;
     }
 
     public override string NameTrainingUse() => "training and cross-validation";
@@ -232,8 +229,7 @@ internal sealed partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(
 
         if (Plan.CountsCodes)
             yield return new("", "before training, and changed a little at random: how often each code occurs, to leave out rare ones");
-        yield return new("", $"after training, with {NoiseOfTotals}: counts and sums for the report's figures, curves and table of "
-            + "patients");
+        yield return new("", "after training: exact counts, and sums, for the report's figures, curves and table of patients");
     }
 
     private string DescribeOneModel()
@@ -260,7 +256,7 @@ internal sealed partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(
     }
 
     private string DescribeTestingTotals(SiteId site) => HeldOutTexts.IsAlone(Protocol, site)
-        ? $", with counts and sums for the report, which have {NoiseOfTotals} and which all members can read"
+        ? ", with exact counts and sums for the report, which all members can read"
         : ", with a key for masks, and masked counts and sums for the report's figures, curves and table of patients";
 
     private string DescribeMetrics(ImmutableArray<string> metrics)
@@ -294,19 +290,8 @@ internal sealed partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(
     private string DescribeRevealingResults(SiteId? site) =>
         $"{SummariseRiskOfTotals(site)} In special cases, {AuditTexts.RevealingResults}";
 
-    private string SummariseRiskOfTotals(SiteId? site)
-    {
-        var onlyTests = Protocol.IsEvaluation || (site is { } own && !Protocol.MainSites.Contains(own));
-        var hasExactOutcomes = MayBeExact && !(onlyTests && Protocol.Analyses!.HidesHeldOut);
-        if (hasExactOutcomes && HeldOutTexts.IsAlone(Protocol, site))
-            return $"All members can read the hospital's totals. {ExactTexts.Risk}";
-        if (hasExactOutcomes)
-            return ExactTexts.Risk;
-        if (!HeldOutTexts.IsAlone(Protocol, site))
-            return "Whoever knows all other patients in a total can read a patient's outcome from it.";
-        return "All members can read the hospital's totals. Despite their noise, whoever knows its other patients can read a patient's "
-            + "outcome from them.";
-    }
+    private string SummariseRiskOfTotals(SiteId? site) =>
+        HeldOutTexts.IsAlone(Protocol, site) ? $"All members can read the hospital's totals. {ExactTexts.Risk}" : ExactTexts.Risk;
 
     // 3. The dossier: who sees what
 
@@ -329,13 +314,12 @@ internal sealed partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(
 
     public override string DescribePartners() => Protocol.MainSites.Length switch
     {
-        1 => $"The final model, and the training hospital's totals for the report, with {NoiseOfTotals}.",
+        1 => "The final model, and the training hospital's exact totals for the report.",
         2 => "Masks hide a hospital's sums from the server, but not from the other training hospital. Each therefore adds the full "
-            + "noise, and the trial attack and the policy's minimum of patients apply to it alone."
-            + (MayBeExact ? " With exact totals, each reads the other's counts without noise." : ""),
+            + "noise, and the trial attack and the policy's minimum of patients apply to it alone. Each reads the other's exact "
+            + "counts.",
         _ => "The same sums. Hospitals that cooperate can subtract their own parts; this hospital's part stays mixed with the rest, "
-            + "unless all others cooperate. Comparing sums with and without a hospital shows its approximate totals."
-            + (MayBeExact ? " If both have exact totals, it shows its exact counts." : ""),
+            + "unless all others cooperate. Comparing sums with and without a hospital shows its exact counts.",
     };
 
     // The dossier: the risks on the page that is signed
@@ -394,6 +378,8 @@ internal sealed partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(
         return Trained;
     }
 
+    public override string TallyProtection => "exact counts, and noise on sums";
+
     public override string NameRelease(TrainingMethod method, RoundKind kind) => kind switch
     {
         RoundKind.Preparation => "sums that scale the inputs",
@@ -415,8 +401,8 @@ internal sealed partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(
 
     // The dossier: protections and records
 
-    public override string DescribeSmallestCell(int cell) => $"Results on fewer than {cell:N0} patients of a class are withheld."
-        + (MayBeExact ? " In exact totals, the smallest cell counts patients of any outcome." : "");
+    public override string DescribeSmallestCell(int cell) => $"Results on fewer than {cell:N0} patients of a class are withheld. "
+        + "In exact totals, the smallest cell counts patients of any outcome.";
 
     public override IEnumerable<DossierProtection> ListProtections(DossierSubject subject)
     {
@@ -468,14 +454,9 @@ internal sealed partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(
     private IEnumerable<DossierProtection> ProtectTotals(DossierSubject subject)
     {
         var noise = $"noise of {Tally.CountNoise} to each count and {Tally.SumNoise} to each other sum";
-        var exception = MayBeExact ? "Exact totals, described next, lack some of this noise. " : "";
-        yield return new("Noise on totals", On, $"{exception}{TallyTexts.Describe(subject, noise)} Hospitals that have such a figure are "
-            + "counted without noise.");
-        var ofExact = ExactTexts.ListProtections(Protocol.Reporting.MinimumCell, On, HeldOutTexts.HidesAll(subject));
-        foreach (var protection in MayBeExact ? ofExact : [])
-            yield return protection;
-        foreach (var protection in HeldOutTexts.ListProtections(subject, On))
-            yield return protection;
+        var text = $"Exact totals, described next, lack some of this noise. {TallyTexts.Describe(subject, noise)} Hospitals that have such "
+            + "a figure are counted without noise.";
+        return [new("Noise on totals", On, text), .. ExactTexts.ListProtections(Protocol.Reporting.MinimumCell, On)];
     }
 
     public override IEnumerable<DossierRetention> ListRecords() => [RetentionTexts.MaskKeys];
@@ -570,9 +551,7 @@ internal sealed partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(
         }
 
         yield return new("The report's totals carry no guarantee", $"{text} {DescribeHeldOutTotals(subject)}".TrimEnd());
-        foreach (var risk in HeldOutTexts.ListRisks(subject))
-            yield return risk;
-        foreach (var risk in MayBeExact ? ExactTexts.ListRisks(HeldOutTexts.HidesAll(subject)) : [])
+        foreach (var risk in ExactTexts.ListRisks())
             yield return risk;
     }
 
@@ -583,13 +562,13 @@ internal sealed partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(
             return null;
         if (HeldOutTexts.OnlyTests(subject) && HeldOutTexts.IsAlone(subject))
         {
-            return $"No other hospital's patients are in this hospital's totals, so all members can read them, with the {NoiseOfTotals}. "
+            return "No other hospital's patients are in this hospital's totals, so all members can read them. "
                 + $"They count its patients exactly; with fewer than {Tally.MinGroup} patients they contain nothing else. {NoMinimum}";
         }
 
         return "A test set and the hospitals that only test have totals of their own, which count their patients exactly. "
             + $"A group of fewer than {Tally.MinGroup} patients sends nothing else. If only one hospital has such patients, masks do "
-            + $"not hide its totals; if two have, each can read the other's, with the {NoiseOfTotals}. A hospital with fewer patients "
+            + "not hide its totals; if two have, each can read the other's. A hospital with fewer patients "
             + $"than the smallest cell then adds only their number. {NoMinimum}";
     }
 

@@ -96,6 +96,9 @@ internal abstract class RecipeTexts(StudyProtocol protocol)
     /// <summary>Names the content of a kind of file.</summary>
     public abstract string NameRelease(TrainingMethod method, RoundKind kind);
 
+    /// <summary>Names what protects the totals for the report.</summary>
+    public abstract string TallyProtection { get; }
+
     /// <summary>Lists how epsilon is spent; null unless one guarantee covers all that leaves.</summary>
     public virtual IReadOnlyList<DossierShare>? ListSpending() => null;
 
@@ -148,8 +151,7 @@ internal abstract class RecipeTexts(StudyProtocol protocol)
             2 => "The other testing hospital can read this hospital's sums and counts. Other members see only the total of both.",
             var sites => $"Members see this hospital's sums and counts only in a total over up to {sites} hospitals.",
         };
-        var exception = protocol.Plan.Recipe.PermitsExactTotals ? ", unless all hospitals agree to exact counts" : "";
-        return $"{readers} Random noise is added{exception}.";
+        return $"{readers} {(Plan.HasGuarantee(site) ? "Random noise is added." : "The counts are exact.")}";
     }
 
     /// <param name="exceptions">Sentences about what left without masks.</param>

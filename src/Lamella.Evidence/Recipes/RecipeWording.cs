@@ -11,8 +11,8 @@ internal static class RecipeWording
                 IsPooled = protocol.IsPooled,
             };
 
-        /// <summary>Gets whether differential privacy covers all that leaves a hospital.</summary>
-        public bool IsPrivate => protocol.Plan.Guarantee is not null;
+        /// <summary>Gets whether differential privacy covers all that leaves any hospital, in a training or a validation.</summary>
+        public bool IsPrivate => !protocol.Plan.HasExactTotals;
 
         /// <summary>Gets whether every patient of the main hospitals is tested, so that their number is known exactly.</summary>
         public bool TestsEveryPatient => protocol.IsEvaluation || protocol.Split is CrossValidation;
@@ -27,12 +27,13 @@ internal static class RecipeWording
             IsOwnValidation = protocol.IsEvaluation && !protocol.IsPooled,
         };
 
-        /// <summary>Gets what hospitals and readers are told. There is no default, which could promise what a recipe lacks.</summary>
-        public RecipeTexts Texts => protocol.Plan.Recipe switch
-        {
-            MaskedRecipe => new MaskedTexts(protocol),
-            GuaranteeRecipe => new GuaranteeTexts(protocol),
-            var other => throw new NotSupportedException($"The recipe {other.GetType().Name} has no texts."),
-        };
+        /// <summary>Gets what the study's main hospitals and the readers of its report are told.</summary>
+        public RecipeTexts Texts => protocol.GetTexts(site: null);
+
+        /// <summary>Gets what one hospital is told. One that only tests can have the guarantee beside others that lack it.</summary>
+        /// <param name="site">Null for any of the study's main hospitals.</param>
+        public RecipeTexts GetTexts(SiteId? site) =>
+            protocol.Plan.HasGuarantee(site ?? protocol.MainSites.FirstOrDefault())
+                ? new GuaranteeTexts(protocol) : new MaskedTexts(protocol);
     }
 }

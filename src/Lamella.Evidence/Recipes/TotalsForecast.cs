@@ -1,10 +1,8 @@
 namespace Lamella.Evidence;
 
-/// <summary>Tells a data steward whether a study's totals will be exact, as far as one hospital can know.</summary>
-/// <param name="IsAllowed">Whether the hospital's policy allows exact totals.</param>
-/// <param name="Dissenting">The hospitals of its groups that have approved without them.</param>
+/// <summary>Tells a data steward whether a study's exact totals will leave, as far as one hospital can know.</summary>
 /// <param name="IsSmall">Whether it has fewer patients than the smallest cell.</param>
-internal sealed record TotalsForecast(bool IsAllowed, ImmutableArray<SiteId> Dissenting, bool IsSmall, EarlierTotals Earlier)
+internal sealed record TotalsForecast(bool IsSmall, EarlierTotals Earlier)
 {
     public string Describe(int smallestCell)
     {
@@ -17,35 +15,22 @@ internal sealed record TotalsForecast(bool IsAllowed, ImmutableArray<SiteId> Dis
 
     private string DescribeChoice(int cell)
     {
-        const string Noisy = "The totals will have noise, because";
-        if (!IsAllowed)
-        {
-            return $"{Noisy} this hospital's policy does not allow exact ones. To allow them, its metrics need '{SiteMetrics.Analyses}' "
-                + $"and '{SiteMetrics.ExactTotals}' before you approve. Their smallest cell counts patients of any outcome.";
-        }
-
+        const string Withheld = "The totals will be withheld, and the study will have no result, because";
         if (Earlier.AreLost)
-            return $"{Noisy} this site has lost its record of earlier exact totals. Ask the administrator to restore releases.json.";
+            return $"{Withheld} this site has lost its record of earlier exact totals. Ask the administrator to restore releases.json.";
         if (!Earlier.TooClose.IsEmpty)
         {
-            return $"{Noisy} their difference from those of {ReportFormat.List([.. Earlier.TooClose])} could expose a few patients. "
+            return $"{Withheld} their difference from those of {ReportFormat.List([.. Earlier.TooClose])} could expose a few patients. "
                 + $"Exact totals need the same patients, values and hospitals, or a difference of at least {cell} patients.";
-        }
-
-        if (!Dissenting.IsEmpty)
-        {
-            return $"{Noisy} {string.Join(", ", Dissenting)} approved without exact ones. A hospital can approve again with "
-                + $"'{SiteMetrics.ExactTotals}' before training ends.";
         }
 
         if (IsSmall)
         {
-            return $"This hospital has fewer than {cell} patients. They enter exact totals only among three hospitals or more, of which "
-                + $"the small ones have at least {cell} patients together.";
+            return $"This hospital has fewer than {cell} patients. Unless other small ones hide them, the larger hospitals withhold their "
+                + "own figures. With only one larger hospital, the totals are withheld.";
         }
 
-        return "The counts in the totals will be exact if all hospitals agree, and if that exposes no very small hospital. Otherwise "
-            + "all add noise.";
+        return "The counts in the totals are exact. They are withheld where subtraction would expose a few patients.";
     }
 }
 

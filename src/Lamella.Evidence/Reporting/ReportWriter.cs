@@ -54,7 +54,7 @@ internal static class ReportWriter
         }
 
         // Without details, the summary has all that a private study knows about a held-out group.
-        foreach (var heldOut in findings.Groups.Skip(1).Where(group => !view.Protocol.IsPrivate || !group.Curves.ObservedExpected.IsEmpty))
+        foreach (var heldOut in findings.Groups.Skip(1).Where(group => !group.Totals.IsPrivate || !group.Curves.ObservedExpected.IsEmpty))
             yield return (ReportFormat.Capital(GroupWords.Of(heldOut).Name), HeldOutSection.Build(view, heldOut));
         if (!view.IsOneCohort)
             yield return ("By hospital", SitesSection.Build(view));

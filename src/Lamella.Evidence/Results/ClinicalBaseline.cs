@@ -41,8 +41,8 @@ internal static class ClinicalBaseline
     private static ImmutableDictionary<PatientGroup, double> Reconcile(ReportModel clinical, List<ReportModel> onSlides)
     {
         var within = new Dictionary<PatientGroup, double>();
-        var othersByGroup = onSlides.SelectMany(model => model.ListGroups()).ToLookup(figures => figures.Group);
-        foreach (var baseline in clinical.ListGroups().Where(figures => figures.Within is not null))
+        var othersByGroup = onSlides.SelectMany(model => model.Tally!.ListFigures(model.Protocol)).ToLookup(figures => figures.Group);
+        foreach (var baseline in clinical.Tally!.ListFigures(clinical.Protocol).Where(figures => figures.Within is not null))
         {
             var others = othersByGroup[baseline.Group].Where(figures => figures.Within is not null).ToList();
             if (others.Exists(figures => figures.OverClinical?.Hospitals != baseline.Within!.Hospitals))

@@ -8,7 +8,7 @@ internal sealed class LeftOutComparer(StudyProtocol protocol, List<PredictionTab
     private readonly List<PredictionRow> patients = [.. folds.SelectMany(fold => fold.Rows)];
 
     /// <summary>Each hospital's outcomes shape the scores at the others, as in any cross-validation.</summary>
-    private double VarianceFactor => TalliedFigures.GetVarianceFactor(protocol, PatientGroup.Development);
+    private double VarianceFactor => Estimate.GetVarianceFactor(protocol, PatientGroup.Development);
 
     public ModelFigures AddTo(ModelFigures figures) => figures with { LeftOut = Measure(), Elsewhere = figures.Elsewhere ?? Compare() };
 

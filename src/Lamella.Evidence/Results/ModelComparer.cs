@@ -18,7 +18,7 @@ internal static class ModelComparer
             return completed;
 
         var byName = completed.ToDictionary(model => model.Name);
-        var chosen = completed.Find(model => model.Tally is { IsChosen: true });
+        var chosen = study.ChoosesByResult() ? completed.Find(HasTable) : null;
         var primary = chosen?.Name ?? study.ChoosePrimary(name => GetLoss(study, byName[name]));
         ImmutableArray<ModelOverview> overview = [.. completed.Select(model => Summarise(study, model, model.Name == primary, byName))];
         return completed.ConvertAll(model => AddOverview(study, model, overview));
@@ -26,8 +26,8 @@ internal static class ModelComparer
 
     private static ReportModel Complete(StudyProtocol study, ReportModel model)
     {
-        if (model.ReadTotals() is { } totals)
-            model = AddTotals(model, new TalliedComparer(study, model, totals));
+        if (model.HasTotals)
+            model = AddTotals(model, new TalliedComparer(study, model));
         return model with { Course = RunSummaries.Add(model.Course, model.Runs) };
     }
 
@@ -66,9 +66,13 @@ internal static class ModelComparer
         };
     }
 
+    /// <summary>The model that a stored study's result chose got the exact table of outcomes.</summary>
+    private static bool HasTable(ReportModel model) => ExactTallies.IsOfPrimary(new TallyTotals(model.Tally?.Totals ?? []));
+
     /// <summary>Gets the number by which the primary model is chosen; lower is better.</summary>
     private static double? GetLoss(StudyProtocol study, ReportModel model) =>
-        study.Primary == StudyModels.ByResult ? -model.ReadTotals()?.Overall?.Value : model.ValidationLoss;
+        study.Primary == StudyModels.ByResult
+            ? -model.Figures.Find(ArmId.Federated(model.Name), PatientScope.Overall)?.Value : model.ValidationLoss;
 
     private static ModelOverview Summarise(StudyProtocol study, ReportModel model, bool isPrimary, Dictionary<string, ReportModel> models)
     {
@@ -86,7 +90,7 @@ internal static class ModelComparer
     }
 
     private static ArmDifference? CompareWithClinical(StudyProtocol study, ReportModel model, ReportModel clinical) =>
-        model.ReadTotals() is { } totals ? new TalliedComparer(study, model, totals).CompareWithClinical(clinical) : null;
+        model.HasTotals ? new TalliedComparer(study, model).CompareWithClinical(clinical) : null;
 
     private static ReportModel AddOverview(StudyProtocol study, ReportModel model, ImmutableArray<ModelOverview> overview)
     {

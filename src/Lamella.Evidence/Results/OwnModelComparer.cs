@@ -104,7 +104,7 @@ internal sealed class OwnModelComparer
 
         var group = external.Contains(sites[0]) ? PatientGroup.External : PatientGroup.Development;
         var estimate = PatientMetric.Compare(protocol.Task, model, rivals.ConvertAll(rival => Score(rival, sites).Scores));
-        var factor = TalliedFigures.GetVarianceFactor(protocol, group);
+        var factor = Estimate.GetVarianceFactor(protocol, group);
         return estimate is null ? null : (estimate with { VarianceFactor = factor }).WidenForFewPatients();
     }
 

@@ -31,9 +31,6 @@ internal sealed record ReportModel
     /// <summary>Gets mean and standard deviation by which numbers were scaled over all hospitals, by variable; empty if unknown.</summary>
     public ImmutableDictionary<string, (double Mean, double Deviation)> Scales { get; init; } = [];
 
-    /// <summary>Gets the calibration of each of several added cohorts that has enough patients.</summary>
-    public ImmutableArray<HospitalFit> CohortFits { get; init; } = [];
-
     /// <summary>Gets whether a hospital of the added cohorts has only a few patients, in all or with an outcome.</summary>
     public bool HasSmallCohortHospital { get; init; }
 
@@ -59,7 +56,7 @@ internal sealed record ReportModel
     public bool IsPrimary => Figures.Models.All(model => !model.IsPrimary || model.Name == Name);
 
     /// <inheritdoc cref="ReportFindings.IsLocal"/>
-    public bool IsLocal => Tally is LocalTally;
+    public bool IsLocal => Tally?.AtHand.ContainsKey(Protocol.Plan.Groups.Main) is true;
 
     /// <inheritdoc cref="ReportView.IsOneCohort"/>
     public bool IsOneCohort => IsLocal && !Protocol.IsPooled;
@@ -87,11 +84,8 @@ internal sealed record ReportModel
     public ReportModel WithSmallestCell() =>
         this with { Protocol = Protocol with { Reporting = Study.Reporting }, Clinical = Clinical?.WithSmallestCell() };
 
-    /// <summary>Reads what follows from the totals; null unless <see cref="HasTotals"/>.</summary>
-    public TalliedFigures? ReadTotals() => HasTotals ? Tally!.GetFigures(Protocol) : null;
-
-    /// <summary>Reads the totals of the main group, and then those of each further one.</summary>
-    public List<TalliedFigures> ListGroups() => ReadTotals() is { } main ? [main, .. Tally!.ListFurtherFigures(Protocol)] : [];
+    /// <summary>Evaluates the main group, and then each further one; empty unless <see cref="HasTotals"/>.</summary>
+    public List<IEvaluator> ListGroups() => HasTotals ? Tally!.Evaluate(Protocol) : [];
 
     private static double? GetKeptLoss(FederatedRun run) =>
         run.Status is RunStatus.Completed or RunStatus.CompletedDegraded ? run.Rounds.Min(round => round.HoldoutLoss) : null;

@@ -11,6 +11,10 @@ internal sealed class ResultTables(TerminalTable terminal)
         terminal.WriteRow($"{NameMetric(view.Figures)} (95 % interval)", scopes.Select(named => named.Name));
         foreach (var row in table.Rows)
             terminal.WriteRow(row.Name + row.Mark, scopes.Select(named => Show(row.Find(named.Scope))));
+
+        var noises = scopes.ConvertAll(named => view.FindGroup(named.Scope.Kind)?.Totals.FigureNoise);
+        if (noises.Exists(noise => noise is not null))
+            terminal.WriteRow("noise (SD)", noises.Select(noise => $"{noise:0.000}"));
     }
 
     /// <summary>Writes a row for each arm, and a column for each study.</summary>

@@ -36,14 +36,11 @@ internal static class ResultText
         new ResultTables(terminal).WriteTotals(view);
 
         if (!protocol.IsEvaluation)
-        {
             terminal.WriteLine();
-            if (!view.IsOneCohort)
-                WriteTogether(terminal, view);
-            if (findings.Slides is { } slides)
-                terminal.WriteParagraph($"{slides.Headline} {new SlidesAnswer(view).Summarise()}".TrimEnd());
-        }
-
+        if (!protocol.IsEvaluation && !view.IsOneCohort)
+            WriteTogether(terminal, view);
+        if (findings.Slides is { } slides && (!protocol.IsEvaluation || protocol.IsPrivate))
+            terminal.WriteParagraph($"{slides.Headline} {new SlidesAnswer(view).Summarise()}".TrimEnd());
         if (findings.Rival is { } rival)
             terminal.WriteParagraph(string.Join(' ', [rival.Question, rival.Headline, .. rival.Sentences]));
 

@@ -4,8 +4,9 @@ namespace Lamella.Evidence;
 
 /// <summary>Reads what the slide score tells beyond all clinical data, with Wald's interval.</summary>
 /// <param name="level">The level of the study's intervals. With several classes, it holds for all of theirs together.</param>
-internal sealed class SlideGainReader(StudyProtocol model, TalliedFigures figures, double level)
+internal sealed class SlideGainReader(GroupEstimates figures, double level)
 {
+    private readonly StudyProtocol model = figures.Model;
     private readonly SlideGain gain = figures.Plan.SlideGain!;
 
     /// <summary>Gets the level with Bonferroni's correction, since the clearest of several classes answers.</summary>

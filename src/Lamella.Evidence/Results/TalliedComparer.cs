@@ -2,12 +2,15 @@ namespace Lamella.Evidence;
 
 /// <summary>Gives the figures that follow from a model's totals their intervals and verdicts.</summary>
 /// <param name="study">The study with all its models.</param>
-internal sealed class TalliedComparer(StudyProtocol study, ReportModel model, TalliedFigures figures)
+internal sealed class TalliedComparer(StudyProtocol study, ReportModel model)
 {
     private readonly StudyProtocol protocol = model.Protocol;
+    private readonly List<IEvaluator> groups = model.ListGroups();
 
     /// <summary>Where these figures chose a stored study's primary model, verdicts have Bonferroni's correction for two.</summary>
     private readonly bool isChosen = ChoosesByResult(study);
+
+    private GroupEstimates Main => groups[0].Estimates;
 
     private double? Level => isChosen ? 0.975 : null;
 
@@ -15,7 +18,8 @@ internal sealed class TalliedComparer(StudyProtocol study, ReportModel model, Ta
 
     private string Metric => model.Figures.Metric;
 
-    private SlideGainReader? GainReader => figures.Plan.SlideGain is null ? null : new(protocol, figures, Level ?? ReportFormat.UsualLevel);
+    private SlideGainReader? GainReader =>
+        Main.Plan.SlideGain is null || Main.HasOnlySize ? null : new(Main, Level ?? ReportFormat.UsualLevel);
 
     /// <summary>Gets whether a model's interval over all patients reaches chance; without that figure, the one within hospitals.</summary>
     public static bool IsAtChance(IEnumerable<ArmFigure> summaries, string metric)
@@ -35,11 +39,11 @@ internal sealed class TalliedComparer(StudyProtocol study, ReportModel model, Ta
     /// <summary>Lists the figures over all patients, within hospitals and of held-out groups, as far as the totals have them.</summary>
     public IEnumerable<ArmFigure> Summarise()
     {
-        if (SummariseGroup(PatientScope.Overall, figures) is { } overall)
+        if (SummariseGroup(PatientScope.Overall, Main) is { } overall)
             yield return overall;
-        if (figures.Within is not null && figures.Hospitals > 1)
-            yield return Summarise(PatientScope.WithinHospitals, figures.Within);
-        foreach (var group in figures.Tally.ListFurtherFigures(protocol))
+        if (Main.Within is not null && Main.Hospitals > 1)
+            yield return Summarise(PatientScope.WithinHospitals, Main.Within);
+        foreach (var group in groups.Skip(1).Select(further => further.Estimates))
         {
             if (SummariseGroup(PatientScope.Of(group.Group), group) is { } heldOut)
                 yield return heldOut;
@@ -48,11 +52,11 @@ internal sealed class TalliedComparer(StudyProtocol study, ReportModel model, Ta
 
     public ArmDifference? CompareWithOwnModels()
     {
-        if (figures.OverOwn is null || GetBlockingReason(protocol) is not null)
+        if (Main.OverOwn is null || GetBlockingReason(protocol) is not null)
             return null;
 
-        var difference = Compare(figures.OverOwn, ArmKind.OwnModels, protocol.Reporting.Verdict?.Margin);
-        if (figures.Plan.Stratified.BesideOwn?.Read(figures.Totals, figures.VarianceFactor) is { } federated)
+        var difference = Compare(Main.OverOwn, ArmKind.OwnModels, protocol.Reporting.Verdict?.Margin);
+        if (Main.Plan.Stratified.BesideOwn.Read(Main.Totals, Main.VarianceFactor) is { } federated)
         {
             // Noise must not lift the own models above 1.
             var own = Math.Min(1, federated.Value - difference.Value!.Value);
@@ -64,14 +68,14 @@ internal sealed class TalliedComparer(StudyProtocol study, ReportModel model, Ta
 
     public ArmDifference? CompareWithClinical(ReportModel clinical)
     {
-        if (figures.OverClinical is null)
+        if (Main.OverClinical is null)
             return null;
 
         // More training could only help the model that is behind.
-        var difference = Compare(figures.OverClinical, ArmKind.ClinicalModel, margin: null);
+        var difference = Compare(Main.OverClinical, ArmKind.ClinicalModel, margin: null);
         var behind = difference.Verdict == VerdictKind.Better ? clinical : model;
         // A model that only recognises the hospital can still lead a clinical model that is worse than chance.
-        var beatsChanceWithin = figures.Within?.Figure.GetInterval(Z).Low > ReportFormat.Chance(Metric);
+        var beatsChanceWithin = Main.Within?.Figure.GetInterval(Z).Low > ReportFormat.Chance(Metric);
         var isAtChance = IsAtChance(Summarise(), Metric) || !beatsChanceWithin;
         return VerdictRule.ApplyExceptions(difference, IsUnfinished(behind), isAtChance);
     }
@@ -81,10 +85,10 @@ internal sealed class TalliedComparer(StudyProtocol study, ReportModel model, Ta
     {
         if (GainReader is { } reader)
             return reader.ReadRatio();
-        if (!figures.Plan.Effects.HasSlideScore || figures.IsHeldOut)
+        if (!Main.Plan.Effects.HasSlideScore || Main.IsHeldOut)
             return null;
 
-        var slides = new TalliedEffects(protocol, figures.Totals, figures.VarianceFactor, figures.Patients).ReadAdjusted().FirstOrDefault();
+        var slides = groups[0].ReadEffects()?.Adjusted.FirstOrDefault();
         if (slides?.Size is null || slides.GetRatio(Z) is not { } ratio)
             return null;
 
@@ -99,22 +103,20 @@ internal sealed class TalliedComparer(StudyProtocol study, ReportModel model, Ta
     private static bool IsUnfinished(ReportModel trained) => trained.Protocol.Plan.Methods[0].IsRegression && !trained.HasConverged;
 
     /// <summary>The figure that a single external hospital signs is about the same patients as its totals, so it leads.</summary>
-    private ArmFigure? FindExactFigure(PatientScope scope, ImmutableArray<TalliedHospital> hospitals)
+    private ArmFigure? FindExactFigure(PatientScope scope, GroupEstimates group)
     {
-        if (figures is LocalFigures || protocol.Plan.Recipe.WithholdsScores(trains: false))
+        if (group is not { PrefersSigned: true, Tally.Hospitals: [var only] })
             return null;
-        if (hospitals is not [var only] || protocol.Sites.Any(s => s.Id == only.Site && s.Role == SiteRole.Train))
-            return null;
-        if (model.ToWithhold.Figures.Contains(only.Site))
+        if (protocol.Sites.Any(s => s.Id == only.Site && s.Role == SiteRole.Train) || model.ToWithhold.Figures.Contains(only.Site))
             return null;
 
         var signed = model.Figures.Find(ArmId.Federated(model.Name), PatientScope.At(only.Site));
         return signed is { Seeds: 1, Low: not null } ? signed with { Scope = scope, Hospitals = 1 } : null;
     }
 
-    private ArmFigure? SummariseGroup(PatientScope scope, TalliedFigures group)
+    private ArmFigure? SummariseGroup(PatientScope scope, GroupEstimates group)
     {
-        if (FindExactFigure(scope, group.Tally.Hospitals) is { } exact)
+        if (FindExactFigure(scope, group) is { } exact)
             return exact;
         return group.Overall is null ? null : Summarise(scope, new PartEstimate(group.Overall, group.Hospitals, group.Patients));
     }

@@ -27,7 +27,7 @@ internal sealed class RivalComparer
         values = [.. tested.Select(patient => patient.Value).OfType<double>()];
     }
 
-    private double VarianceFactor => TalliedFigures.GetVarianceFactor(protocol, group);
+    private double VarianceFactor => Estimate.GetVarianceFactor(protocol, group);
 
     /// <summary>Compares on the training patients.</summary>
     /// <param name="predictions">Those of the study's model.</param>

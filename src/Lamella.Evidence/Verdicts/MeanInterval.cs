@@ -14,6 +14,9 @@ internal sealed record MeanInterval(double Mean, double? Low, double? High)
     public static MeanInterval OfMetric(Estimate figure) =>
         new(figure.Value, figure.GetMetricInterval().Low, figure.GetMetricInterval().High);
 
+    /// <summary>Gives an estimate its interval.</summary>
+    public static MeanInterval Of(Estimate figure) => new(figure.Value, figure.GetInterval().Low, figure.GetInterval().High);
+
     /// <summary>Averages values; null without any.</summary>
     public static MeanInterval? Of(IReadOnlyCollection<double> values)
     {

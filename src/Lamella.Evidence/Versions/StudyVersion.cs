@@ -20,6 +20,7 @@ internal sealed record StudyVersion(int Number, int Since, ImmutableArray<StudyC
         ["task"] = "outcome",
         ["split"] = "testing",
         ["privacy"] = "differential privacy",
+        ["externalPrivacy"] = "differential privacy of the external hospitals",
     };
 
     /// <param name="reader">

@@ -60,6 +60,7 @@ internal static class EventValidator
             ?? (x.ReceivingKey is null ? null : Key(x.ReceivingKey)),
         StudyRefused x => Hash(x.Study) ?? Text(x.RefusedBy) ?? Whole(x.Reason),
         TissueReported x => Hash(x.Study) ?? Named(x.Turn),
+        RecipientApproved x => Hash(x.Study) ?? Site(x.Recipient) ?? Text(x.Approver),
         ChangeRequested x => Hash(x.Study) ?? Text(x.RequestedBy) ?? Text(x.Reason),
         QuestionAnswered x => Hash(x.Study) ?? Text(x.AnsweredBy) ?? Whole(x.Reason)
             ?? (x.Counts?.Slides is { } slides ? Hash(slides.Contract) ?? Number(slides.Dimension, 1) : null),

@@ -16,9 +16,9 @@ internal static class OwnModelRules
     public static bool HasOwnModels(StudyProtocol protocol) =>
         protocol.Baselines.Local && !protocol.IsEvaluation && protocol.MainSites.Length > 1;
 
-    /// <summary>Gets whether they may be sent. The totals of release 0.6.0 do not hide the outcomes of those who would test them.</summary>
+    /// <summary>Gets whether they may be sent.</summary>
     public static bool Applies(StudyProtocol protocol) =>
-        HasOwnModels(protocol) && HiddenOutcomes.Find(protocol, PatientGroup.External) is not null;
+        HasOwnModels(protocol) && RetiredStudies.FindPrivacy(protocol) is null;
 
     /// <summary>Gets whether a hospital's steward is asked if its own model may leave.</summary>
     public static bool CanSend(StudyProtocol protocol, SiteId site, long trainingPatients) =>
@@ -40,7 +40,7 @@ internal static class OwnModelRules
     /// <param name="time">The site's own clock, milliseconds since 1970 UTC.</param>
     public static ScoreOrder? FindOrder(FederationState state, StudyState study, SiteId me, long time)
     {
-        if (FindRun(state, study) is not { } run || run.ScoreOf(me, ArmNames.Federated) is not { } score)
+        if (FindRun(state, study) is not { } run || run.ScoreOf(me, ArmNames.Federated) is null)
             return null;
 
         var order = new ScoreOrder(run.Run, run.Model, run.Aggregates, Arms: []) { FitsSha256 = run.Masks?.Fits };
@@ -52,7 +52,7 @@ internal static class OwnModelRules
 
         var recipient = new ModelRecipient(me, study.ApprovalOf(me, time)?.ReceivingKey ?? "");
         var received = run.SentModels.Where(sent => sent.Recipients.Contains(recipient) && Consents(state, study, sent.Site, time));
-        order = order with { Received = [.. received.OrderBy(sent => sent.Site)], Signed = score.Metrics[0] };
+        order = order with { Received = [.. received.OrderBy(sent => sent.Site)] };
         return order.Received.IsEmpty ? null : order;
     }
 
@@ -149,6 +149,7 @@ internal static class OwnModelRules
     [
         .. from site in study.SummingSites
            let key = study.ApprovalOf(site, time)?.ReceivingKey
+           where study.Plan.FindGuarantee(site) is null
            where key is not null && study.GetScoringBlockingReason(state.Sites.GetValueOrDefault(site), time) is null
            where site == sender || state.Sites[site].KeyChangeIndex <= study.Answers[sender].Seen.Index
            select new ModelRecipient(site, key),

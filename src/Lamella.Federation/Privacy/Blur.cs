@@ -8,24 +8,17 @@ namespace Lamella.Federation;
 /// </summary>
 internal sealed class Blur
 {
-    private readonly DrawSource draws, ofStudy;
+    private readonly DrawSource draws;
     private readonly Dictionary<string, double> weights;
 
     /// <param name="patients">The ids of all of the hospital's patients in the study.</param>
     public Blur(DrawSource source, SiteId site, int attempt, IEnumerable<string> patients)
     {
-        ofStudy = source.Named($"{site}:all-attempts");
         var ids = patients.Distinct().Order(StringComparer.Ordinal).ToList();
         draws = source.Named($"{site}:{attempt}:{Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(ids)))}");
         var stream = draws.Open(0, Purposes.SecretWeights);
         weights = ids.ToDictionary(id => id, _ => PerturbedGradient.MinWeight + stream.NextDouble());
     }
-
-    private Blur(DrawSource source) => (draws, ofStudy, weights) = (source, source, []);
-
-    /// <summary>Gets draws for tallies that are the same in every attempt.</summary>
-    /// <param name="hospitals">Those that share the noise. The same draw in two sizes could be solved for.</param>
-    internal Blur ForAllAttempts(int hospitals) => new(ofStudy.Below($"{hospitals}"));
 
     /// <summary>Gets a patient's weight, the same in all fits and counts of the attempt.</summary>
     public double WeightOf(string patient) => weights[patient];

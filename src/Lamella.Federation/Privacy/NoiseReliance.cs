@@ -29,7 +29,7 @@ internal sealed record NoiseReliance(int Named, int Confirmed, int MaxAbsent)
     /// <param name="confirmed">The hospitals whose keys it has confirmed.</param>
     public static NoiseReliance? Find(TrainingPlan plan, SiteId site, IEnumerable<SiteId> confirmed)
     {
-        if (!plan.Recipe.ChargedSites.Contains(site))
+        if (!plan.HasGuarantee(site))
             return null;
 
         var real = confirmed.Append(site).ToHashSet();

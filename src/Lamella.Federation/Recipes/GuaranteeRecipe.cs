@@ -10,12 +10,6 @@ internal sealed class GuaranteeRecipe(TrainingPlan plan) : StudyRecipe(plan)
 
     public override bool CoversModels => true;
 
-    public override bool ExcludesTissueCounts => true;
-
-    public override ShareTariff Tariff => new((PrivateTraining)Plan.Methods[0]);
-
-    public override ImmutableArray<SiteId> ChargedSites => SummingSites;
-
     public override int PatientFactor => 2;
 
     private PrivacySpec Guarantee => Plan.Guarantee!;
@@ -35,15 +29,9 @@ internal sealed class GuaranteeRecipe(TrainingPlan plan) : StudyRecipe(plan)
     /// <summary>The fit takes a fixed number of rounds.</summary>
     public override bool? HasConverged(StrategySpec strategy, IReadOnlyList<RoundOutcome> rounds) => true;
 
-    /// <summary>The report spends the budget of a test set too.</summary>
-    public override ImmutableArray<T> SelectBooked<T>(ImmutableArray<T> training, ImmutableArray<T> eligible, ImmutableArray<T> heldOut) =>
-        eligible.AddRange(heldOut);
-
     /// <summary>A changed table gets other noise, since equal noise would cancel in the difference of two approvals.</summary>
     public override long ReportPatients(long patients, DrawSource draws) =>
         Plan.AddCountNoise(patients, draws.Open((ulong)patients, Purposes.PatientCountNoise));
-
-    public override bool WithholdsScores(bool trains) => true;
 
     public override string DescribeReaders() => Plan.Sum.MinSites switch
     {

@@ -9,14 +9,7 @@ internal sealed class MaskedRecipe(TrainingPlan plan) : StudyRecipe(plan)
     public override Protection Protection =>
         Study is { SecureAggregation.Blur: true, IsEvaluation: false } ? Protection.Perturbation : Protection.None;
 
-    public override ShareTariff? Tariff => null;
-
-    public override ImmutableArray<SiteId> ChargedSites => [];
-
-    /// <summary>In a single split, totals of all patients and of the tested ones could differ by a few.</summary>
-    public override bool PermitsExactTotals => Study.Analyses?.Exact is true && (Study.Split is CrossValidation || Study.IsEvaluation);
-
-    public override bool CanRunLocally => IsOnOneComputer && (Study.IsEvaluation || TrainsInOnePlace);
+    public override bool CanRunLocally => IsOnOneComputer && Study.ExternalPrivacy is null && (Study.IsEvaluation || TrainsInOnePlace);
 
     private bool IsOnOneComputer => Study.Sites.Length == 1 || Study.OneComputer is true;
 
@@ -41,6 +34,8 @@ internal sealed class MaskedRecipe(TrainingPlan plan) : StudyRecipe(plan)
 
         rows.AddRange(MaskRequirements.OfTestSet(Study));
         rows.AddRange(MaskRequirements.OfAnalyses(Study));
+        if (Study.ExternalPrivacy is not null)
+            rows.AddRange(GuaranteeRequirements.OfTesters(Study));
         return rows;
     }
 
@@ -58,12 +53,7 @@ internal sealed class MaskedRecipe(TrainingPlan plan) : StudyRecipe(plan)
     public override bool? HasConverged(StrategySpec strategy, IReadOnlyList<RoundOutcome> rounds) =>
         Convergence.IsReached(strategy, rounds);
 
-    public override ImmutableArray<T> SelectBooked<T>(ImmutableArray<T> training, ImmutableArray<T> eligible, ImmutableArray<T> heldOut) =>
-        training;
-
     public override long ReportPatients(long patients, DrawSource draws) => patients;
-
-    public override bool WithholdsScores(bool trains) => false;
 
     public override string DescribeGuarantee() => "Nothing bounds what can be learned about a single patient.";
 }

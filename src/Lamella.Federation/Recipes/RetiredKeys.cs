@@ -11,7 +11,7 @@ internal static class RetiredKeys
     public static readonly RetiredKey OlderTotals = new("analyses without version 2",
         "Remove 'analyses.version', so that the report gets the totals over all hospitals.");
 
-    public static readonly RetiredKey PrivateValidation = new("privacy in a validation", "Remove 'privacy'. The totals stay masked.");
+    public static readonly RetiredKey PrivateValidation = new("privacy in a validation", "Write 'externalPrivacy' in its place.");
 
     public static readonly RetiredKey UnblendedRidge = new("blendRidge: false",
         "Remove the key. The penalties are then averaged by their losses.");
@@ -59,6 +59,18 @@ internal static class RetiredKeys
     /// <summary>No new study may have it. <see cref="Find"/> omits it, because stored studies keep their rules and reports.</summary>
     public static readonly RetiredKey ChoiceByResult = new("primary: result",
         "Name the model that answers the study. Drafts have 'primary: network', and 'averageWith: regression' in that network's model.");
+
+    /// <inheritdoc cref="ChoiceByResult"/>
+    public static readonly RetiredKey NoisyTotals = new("analyses.version: 2 or 3",
+        "Remove 'analyses.version', and run the study under another name or in a new folder. Its totals are then exact.");
+
+    /// <inheritdoc cref="ChoiceByResult"/>
+    public static readonly RetiredKey NoisyCounts = new("exact: false",
+        "Remove the key, and the totals are exact. For noise with a guarantee, write 'privacy: {epsilon: 8}'.");
+
+    /// <summary>Finds why a study may not begin or go on between hospitals; null if it may.</summary>
+    public static RetiredKey? FindForRun(StudyProtocol study) =>
+        study.ChoosesByResult() ? ChoiceByResult : Find(study).FirstOrDefault() ?? (study.HasRetiredTotals ? NoisyTotals : null);
 
     /// <summary>Lists what is retired in a protocol.</summary>
     public static IEnumerable<RetiredKey> Find(StudyProtocol study)

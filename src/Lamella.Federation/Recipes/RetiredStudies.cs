@@ -17,6 +17,10 @@ internal static class RetiredStudies
     public const string Unfinished = "The run cannot continue, because its recipe is retired. Draft the study again with 'study new', "
         + "and propose it under another name. End this one with 'study cancel', so that the hospitals' retention time begins.";
 
+    /// <summary>The reason of a run that had not ended when its totals were retired.</summary>
+    public const string UnfinishedTotals = "The run cannot continue, because the study was approved with noisy totals, which are retired. "
+        + "Propose it again under another name, so that the stewards can approve exact totals.";
+
     /// <summary>Names what is retired in a protocol, for people.</summary>
     public static string ListKeys(StudyProtocol protocol) => string.Join(", ", RetiredKeys.Find(protocol).Select(key => key.Name));
 
@@ -34,6 +38,18 @@ internal static class RetiredStudies
     {
         if (protocol.IsRetired)
             throw new LamellaException(ErrorCodes.RequestRefused, Describe(protocol), "Ask the researcher to draft a new study.");
+    }
+
+    /// <summary>Also refuses a study that still has its report, but cannot run.</summary>
+    /// <inheritdoc cref="Refuse"/>
+    public static void RefuseWork(StudyProtocol protocol)
+    {
+        Refuse(protocol);
+        if (protocol.HasRetiredTotals)
+        {
+            throw new LamellaException(ErrorCodes.RequestRefused, $"The study has '{RetiredKeys.NoisyTotals.Name}', which is retired.",
+                "Ask the researcher to propose its file again under another name.");
+        }
     }
 
     /// <summary>Gets the differential privacy of a protocol that may be retired, and so have no plan; null for none.</summary>

@@ -12,32 +12,17 @@ internal abstract class StudyRecipe(TrainingPlan plan)
     /// <summary>Gets what the study asks for; each <see cref="Release"/> says what it gets.</summary>
     public abstract Protection Protection { get; }
 
-    /// <summary>Gets how a hospital's privacy budget is charged; null if the study spends none of it.</summary>
-    public abstract ShareTariff? Tariff { get; }
-
-    /// <summary>Gets the hospitals whose patients' privacy budget pays for the study.</summary>
-    public abstract ImmutableArray<SiteId> ChargedSites { get; }
-
     /// <summary>Gets the hospitals that take part in rounds: those that train, and those that only add to the totals.</summary>
     public ImmutableArray<SiteId> SummingSites => [.. Study.Sites.Select(site => site.Id)];
 
     /// <summary>Gets how many times the usual number of patients the report's figures need, to stand out from the noise.</summary>
     public virtual int PatientFactor => 1;
 
-    /// <summary>Gets whether the hospitals are asked to count without noise (<see cref="ExactVote"/>).</summary>
-    public virtual bool PermitsExactTotals => false;
-
     /// <summary>Gets whether a simulation can fit the model directly, and read its figures from the patients themselves.</summary>
     public virtual bool CanRunLocally => false;
 
     /// <summary>Gets whether the study's protection extends to its models, so that they may go to anyone.</summary>
     public virtual bool CoversModels => false;
-
-    /// <summary>Gets whether the exact counts of a tissue review would break what the study promises.</summary>
-    public virtual bool ExcludesTissueCounts => false;
-
-    /// <summary>Gets whether no patient may decide how another is read, or whether another takes part.</summary>
-    public bool IsolatesPatients => Protection == Protection.DifferentialPrivacy;
 
     protected TrainingPlan Plan => plan;
 
@@ -63,17 +48,9 @@ internal abstract class StudyRecipe(TrainingPlan plan)
         return site.Role == SiteRole.External ? PatientGroup.External : null;
     }
 
-    /// <summary>Selects the patients whom a hospital's register of sums, or its budget, books for the study.</summary>
-    /// <param name="training">Those who train under any seed.</param>
-    /// <param name="eligible">Those who train or are tested, without a held-out test set.</param>
-    public abstract ImmutableArray<T> SelectBooked<T>(ImmutableArray<T> training, ImmutableArray<T> eligible, ImmutableArray<T> heldOut);
-
     /// <summary>Gets the number of training patients that a hospital reports; the same draws give the same number.</summary>
     /// <param name="draws">The hospital's secret draws for the study.</param>
     public abstract long ReportPatients(long patients, DrawSource draws);
-
-    /// <summary>Gets whether a hospital may not sign exact figures of its own.</summary>
-    public abstract bool WithholdsScores(bool trains);
 
     /// <summary>Says who can read the updates of the study.</summary>
     public virtual string DescribeReaders() => plan.Sum.MinSites switch

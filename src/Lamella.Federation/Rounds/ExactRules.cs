@@ -3,19 +3,17 @@ namespace Lamella.Federation;
 /// <summary>Reads from a run's ledger whose patients are in exact totals.</summary>
 internal static class ExactRules
 {
-    /// <summary>Lists the groups in which a hospital may have patients, the main one first.</summary>
-    public static ImmutableArray<PatientGroup> ListGroups(StudyProtocol study, SiteId site)
-    {
-        var groups = study.Plan.Groups;
-        return [.. groups.Further.Prepend(groups.Main).Where(group => groups.ListSites(group).Contains(site))];
-    }
+    /// <summary>What a hospital signs in place of its figures, where <see cref="WithholdsOwnFigures"/>.</summary>
+    public const string OwnFiguresWithheld = "the totals less these figures would describe a few patients";
+
+    /// <summary>Lists the groups in whose exact totals a hospital may have patients, the main one first.</summary>
+    public static ImmutableArray<PatientGroup> ListGroups(StudyProtocol study, SiteId site) =>
+        study.Plan.Groups.Exact.RemoveAll(group => !study.Plan.Groups.ListSites(group).Contains(site));
 
     /// <summary>Gets whether a group's next round sends exact totals. A small held-out group has sent only its size.</summary>
-    public static bool SendsExact(StudyState study, RunState run, PatientGroup group)
+    public static bool SendsExact(RunState run, PatientGroup group)
     {
-        if (!study.Plan.Recipe.PermitsExactTotals || run.Masks is not { TallyRounds: > 0 } masks)
-            return false;
-        if (ExactVote.FindObjection(masks.Tally, group) is not null)
+        if (run.Masks is not { TallyRounds: > 0 } masks || !ExactVote.HasPassed(SelectTotals(masks, group)))
             return false;
         return group == PatientGroup.Development || HeldOutTallies.ReadSize(SelectTotals(masks, group)).Patients >= Tally.MinGroup;
     }
@@ -24,8 +22,16 @@ internal static class ExactRules
     public static IEnumerable<SiteId> ListSending(StudyState study, RunState run)
     {
         var groups = study.Plan.Groups;
-        var exact = groups.Further.Prepend(groups.Main).Where(group => SendsExact(study, run, group));
-        return exact.SelectMany(group => groups.ListSites(group)).Where(study.Attempt!.Sites.ContainsKey);
+        return groups.Exact.Where(group => SendsExact(run, group)).SelectMany(group => groups.ListSites(group))
+            .Where(study.Attempt!.Sites.ContainsKey);
+    }
+
+    /// <summary>Gets whether any model's totals of a hospital's tested patients forbid it to sign figures of its own.</summary>
+    public static bool WithholdsOwnFigures(FederationState state, StudyState study, SiteId site)
+    {
+        var tallies = study.Runs.Select(run => state.RunOf(run).Masks).OfType<MaskedRun>();
+        return ListGroups(study.Protocol, site).Take(1)
+            .Any(group => tallies.Any(masks => ExactVote.WithholdsOwnFigures(SelectTotals(masks, group))));
     }
 
     /// <summary>Lists the hospitals of a group's totals, with what the ledger says about their sizes so far.</summary>

@@ -169,6 +169,11 @@ internal sealed record FederationState
                 return Answer(refused.Study, refused, time);
             case ChangeRequested request:
                 return RecordRequest(request);
+            case RecipientApproved allowed:
+                if (RecipientRules.GetRejectionReason(this, allowed) is { } fault)
+                    throw Invalid($"The recipient cannot be approved: {fault}.");
+                var trained = StudyNamed(allowed.Study);
+                return WithStudy(trained with { Recipients = trained.Recipients.Add((allowed.Site, allowed.Recipient)) });
             case ApprovalRevoked revoked:
                 return Answer(revoked.Study, revoked, time);
             case MaskKeyOffered key:
@@ -192,7 +197,7 @@ internal sealed record FederationState
                 if (StudyOf(update.Run) is var resumed && resumed.Failures.ContainsKey(update.Site))
                     submitted = submitted.WithStudy(resumed with { Failures = resumed.Failures.Remove(update.Site) });
                 var updated = submitted.StudyOf(update.Run);
-                var isCharged = update.Round > 0 && updated.Plan.Recipe.ChargedSites.Contains(update.Site);
+                var isCharged = update.Round > 0 && updated.Plan.HasGuarantee(update.Site);
                 return isCharged ? submitted.WithStudy(AttemptReducer.Count(updated, update)) : submitted;
             case WorkFailed failed:
                 var step = failed.Final ? RunStep.ExcludeSite : RunStep.FailSite;
@@ -332,6 +337,8 @@ internal sealed record FederationState
             throw Broken("The proposed protocol does not name its model by a hash.");
         if (!protocol.IsRetired)
             RequireRecipe(protocol, proposed);
+        if (!protocol.IsRetired && RecipientRules.ListMissing(this, protocol).Any())
+            throw Broken("A hospital that trained the model has not approved all its recipients.");
         if (Studies.ContainsKey(proposed.Study))
             throw Broken("The study is already proposed.");
         return WithStudy(new StudyState(proposed.Study, protocol, proposed)
@@ -351,7 +358,7 @@ internal sealed record FederationState
     }
 
     /// <summary>Finds the runs that ended with a model, and those that trained the models from which they started.</summary>
-    private ImmutableArray<RunId> FindRuns(StartSpec? start) => start is null ? []
+    internal ImmutableArray<RunId> FindRuns(StartSpec? start) => start is null ? []
         : [.. Runs.Values.Where(r => r.IsScorable && (r.Model == start.Model || r.Model == start.Origin))
             .SelectMany(r => StudyOf(r.Run).ModelRuns.Prepend(r.Run)).Distinct()];
 

@@ -16,9 +16,6 @@ internal sealed record MaskedRun(int Attempt)
     /// <summary>Gets the number of these rounds.</summary>
     internal int TallyRounds { get; init; }
 
-    /// <summary>Gets the model that the study's rule has chosen during the tally; null before, and if the model has no rivals.</summary>
-    internal string? Primary { get; init; }
-
     /// <summary>Gets whether a round of the tally, in any attempt, lacked a site that trains.</summary>
     internal bool TallyLackedSite { get; init; }
 

@@ -77,6 +77,8 @@ internal sealed class RoundRules : IRoundRules
     {
         if (study.Cancellation is { } cancelled)
             return new RunEnded(run.Run, RunStatus.Cancelled, run.Model, $"cancelled by {cancelled.CancelledBy}: {cancelled.Reason}");
+        if (study.Protocol.HasRetiredTotals)
+            return new RunEnded(run.Run, RunStatus.Failed, run.Model, RetiredStudies.UnfinishedTotals);
         if (run.Phase != RunPhase.Ready)
             return null;
         if (RunLength.GetNextRound(study.Protocol, run, totalRounds) is not null)

@@ -74,7 +74,6 @@ internal static class RunReducer
             "The selected sites are not those of the study.");
         var sites = e.Invited.Select(s => new SiteInRound(s, SiteStage.Invited))
             .Concat(e.Excluded.Select(x => new SiteInRound(x.Site, SiteStage.Excluded, x.Reason))).ToList();
-        run = PrimaryChoice.Record(state, run);
         return run with { CurrentRound = round with { Sites = round.Sites.AddRange(sites.Select(s => KeyValuePair.Create(s.Site, s))) } };
     }
 
@@ -158,8 +157,7 @@ internal static class RunReducer
     public static RunState Aggregate(RunState run, RoundAggregated e, StudyState study)
     {
         var round = RoundOf(run, e.Round);
-        Require(round.Kind != RoundKind.Tally ? e.Totals?.Tally is null
-            : e.Totals?.Tally is { } totals && TallyPlan.Fits(study.Plan[e.Run.Strategy].Tally!.OfRound(run.Masks!.TallyRounds), totals),
+        Require(round.Kind == RoundKind.Tally ? HasDeclaredTotals(run, e, study) : e.Totals?.Tally is null,
             "A round of the tally must have its declared totals, and only it.");
         Require((e.Aggregates is not null) == (round.Kind == RoundKind.Preparation), "Preparation rounds must have totals, and only they.");
         Require(round.Kind == RoundKind.Training || e.Model == round.Base, "A preparation round must not change the model.");
@@ -239,6 +237,7 @@ internal static class RunReducer
         Require(e.Status is RunStatus.Failed or RunStatus.Cancelled || run.CurrentRound is null, "A run cannot complete during a round.");
         Require(
             e.Status is RunStatus.Failed or RunStatus.Cancelled
+                || (study.Protocol.HasRetiredTotals && run.Masks?.TallyRounds > 0)
                 || RunLength.GetNextRound(study.Protocol, run, RunLength.Rounds(study.Protocol, SpecOf(study, e.Run))) is null,
             $"The run cannot be complete after round {run.Round}.");
         Require(e.Model == run.Model || e.Model == run.BestModel?.Model, "The run ends with an unknown model.");
@@ -248,6 +247,16 @@ internal static class RunReducer
             Fits = open.Fits ?? (study.Plan[e.Run.Strategy].HasFinalFit ? run.ServerState.FirstOrDefault() : null),
         };
         return run with { Status = e.Status, Reason = e.Reason, Model = e.Model, WaitingReason = "", Masks = masks };
+    }
+
+    /// <summary>This program no longer knows which retired totals a round had, so it asks only that they are numbers.</summary>
+    private static bool HasDeclaredTotals(RunState run, RoundAggregated e, StudyState study)
+    {
+        if (e.Totals?.Tally is not { } totals || !TallyPlan.AreNumbers(totals))
+            return false;
+
+        var declared = study.Plan[e.Run.Strategy].Tally!.OfRound(run.Masks!.TallyRounds).Select(tally => (tally.Name, tally.Cells));
+        return study.Protocol.HasOlderTotals || declared.SequenceEqual(totals.Select(total => (total.Name, total.Cells.Length)));
     }
 
     private static void RequireCurrentAttempt(RunState run, StudyState study) =>

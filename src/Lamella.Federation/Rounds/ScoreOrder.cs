@@ -11,12 +11,15 @@ internal sealed record ScoreOrder(RunId Run, string ModelSha256, string? Aggrega
     /// <summary>Gets the blob with the fits of a cross-validation; null without one.</summary>
     public string? FitsSha256 { get; init; }
 
+    /// <summary>Gets whether the site's figures are withheld, because exact totals less these would expose a small hospital.</summary>
+    public bool ExposesOthers { get; init; }
+
+    /// <summary>Gets the rescaling of the model, if the site only tests it; null for none.</summary>
+    public Rescaling? Rescaling { get; init; }
+
     /// <summary>Gets the hospitals to which the site sends its own model, in an order without arms.</summary>
     public ImmutableArray<ModelRecipient> Recipients { get; init; } = [];
 
     /// <summary>Gets the own models that the site tests, in an order without arms.</summary>
     public ImmutableArray<OwnModelSent> Received { get; init; } = [];
-
-    /// <summary>Gets the site's figure of the federated model, with which it compares them.</summary>
-    public ScoredMetric? Signed { get; init; }
 }

@@ -22,7 +22,7 @@ internal static class ScoreRules
             return "the study does not ask for it";
         if (e.Arm == ArmNames.Federated && e.Model != run.Model)
             return "it is not the run's model";
-        if (study.Plan.Recipe.WithholdsScores(study.TrainingSites.Contains(e.Site)) && (e.Patients > 0 || e.Withheld.Length == 0))
+        if (study.Plan.HasGuarantee(e.Site) && (e.Patients > 0 || e.Withheld.Length == 0))
             return "the study's guarantee allows no exact figures";
         return ValidatePatientCount(study.Protocol.Reporting.MinimumCell, e) ?? ValidateMetrics(study.Protocol.Task, e);
     }

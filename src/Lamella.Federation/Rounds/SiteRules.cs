@@ -21,7 +21,7 @@ internal static class SiteRules
     public static ImmutableArray<ScoreOrder> GetScoreOrders(FederationState view, SiteId me, long time) =>
     [
         .. from study in view.Studies.Values
-           where study.GetScoringBlockingReason(view.Sites.GetValueOrDefault(me), time) is null
+           where !study.Protocol.HasRetiredTotals && study.GetScoringBlockingReason(view.Sites.GetValueOrDefault(me), time) is null
            from order in ListScoreOrders(view, study, me, time)
            select order,
     ];
@@ -52,12 +52,23 @@ internal static class SiteRules
     /// <summary>Own models are sent and tested when the site has no other score left to give.</summary>
     private static List<ScoreOrder> ListScoreOrders(FederationState view, StudyState study, SiteId me, long time)
     {
+        // The vote of the first seed's tally decides whether the hospital may sign a figure under any seed.
         var orders = (from run in study.Runs.Select(view.RunOf)
                       where run.IsScorable && !AwaitsBaseline(view, study, run.Run, me)
+                      let tallied = view.Runs.GetValueOrDefault(run.Run with { Seed = study.Protocol.Seeds.Min() })
+                      where tallied is null or { Phase: RunPhase.Ended }
                       let arms = ArmsToScore(view, study, run, me)
                       where !arms.IsEmpty
-                      select new ScoreOrder(run.Run, run.Model, run.Aggregates, arms) { FitsSha256 = run.Masks?.Fits }).ToList();
-        return orders.Count == 0 && OwnModelRules.FindOrder(view, study, me, time) is { } last ? [last] : orders;
+                      select new ScoreOrder(run.Run, run.Model, run.Aggregates, arms)
+                      {
+                          FitsSha256 = run.Masks?.Fits,
+                          ExposesOthers = ExactRules.WithholdsOwnFigures(view, study, me),
+                      }).ToList();
+        if (orders.Count == 0 && OwnModelRules.FindOrder(view, study, me, time) is { } last)
+            orders.Add(last);
+        if (!study.IsTester(me))
+            return orders;
+        return orders.ConvertAll(order => order with { Rescaling = StudyTally.ReadRescaling(study, view.RunOf(order.Run)) });
     }
 
     /// <summary>
@@ -85,7 +96,7 @@ internal static class SiteRules
             || run.CurrentRound!.Sites.GetValueOrDefault(me)?.Stage is not (SiteStage.Invited or SiteStage.Started or SiteStage.Failed))
             return null;
         var study = view.StudyOf(run.Run);
-        if (study.GetBlockingReason(view.Sites.GetValueOrDefault(me), time) is not null
+        if (study.Protocol.HasRetiredTotals || study.GetBlockingReason(view.Sites.GetValueOrDefault(me), time) is not null
             || study.ApprovalOf(me, time) is not { } approval || run.Masks?.Attempt != study.Attempt?.Number)
             return null;
         var method = study.Plan[run.Run.Strategy];
@@ -116,12 +127,6 @@ internal static class SiteRules
     }
 
     /// <summary>Gets what the ledger says about exact totals. A hospital adds what its register objects to.</summary>
-    private static ExactOrder? CreateExactOrder(StudyState study, RunState run, StudyApproved approval)
-    {
-        if (!study.Plan.Recipe.PermitsExactTotals)
-            return null;
-
-        var isPrimary = PrimaryChoice.IsDue(study, run) && PrimaryChoice.IsPrimary(study.Protocol, run.Run.Strategy, run.Masks!.Primary);
-        return new ExactOrder(SiteMetrics.AllowExactTotals(approval.Metrics), Exposed: [], isPrimary);
-    }
+    private static ExactOrder CreateExactOrder(StudyState study, RunState run, StudyApproved approval) =>
+        new(SiteMetrics.AllowExactTotals(approval.Metrics), Exposed: [], study.Protocol.HasExactTable(run.Run.Strategy));
 }

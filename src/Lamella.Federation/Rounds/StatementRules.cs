@@ -43,6 +43,7 @@ internal static class StatementRules
     {
         StudyApproved x => TooLong(x.Approver, x.Role) ?? ValidateMetrics(state, x),
         StudyRefused x => TooLong(x.RefusedBy, x.Reason),
+        RecipientApproved x => TooLong(x.Approver) ?? RecipientRules.GetRejectionReason(state, x),
         ChangeRequested x => TooLong(x.RequestedBy, x.Reason),
         ApprovalRevoked x => TooLong(x.RevokedBy, x.Reason),
         QuestionAnswered x => TooLong(x.AnsweredBy, x.Reason),
@@ -61,6 +62,8 @@ internal static class StatementRules
         StudyRefused x => Answer(state, x.Study, x.Site) is StudyRefused or ApprovalRevoked
             ? "the site has already rejected the study" : null,
         ApprovalRevoked x => Answer(state, x.Study, x.Site) is StudyApproved ? null : "there is no approval to revoke",
+        RecipientApproved x =>
+            state.Studies[x.Study].Recipients.Contains((x.Site, x.Recipient)) ? "the site has already approved this recipient" : null,
         ChangeRequested x => ValidateRequest(state, x),
         TissueReported x => state.Studies.GetValueOrDefault(x.Study)?.FindTissueTurn(x.Site) == x.Turn
             ? "the site has already reported this" : null,

@@ -10,18 +10,18 @@ public sealed record AnalysesSpec
     internal const int MaxThresholds = 2, MaxTerms = 8, MaxSubgroups = 3, MaxLevels = 6, MaxRiskGroups = 4, MaxTimes = 8;
 
     /// <summary>The version that drafts get.</summary>
-    internal const int NewestVersion = 3;
+    internal const int NewestVersion = 4;
 
     /// <summary>The version of release 0.6.0, which its stored studies keep.</summary>
     internal const int OldestVersion = 2;
 
     /// <summary>
-    /// Gets which totals the hospitals send. A new study has version 3. In version 2, held-out patients got the same totals as those who
-    /// train and risk groups of their own, and tied times counted half. A stored protocol without a version is retired.
+    /// Gets which totals the hospitals send. A new study has version 4. Versions 2 and 3 had noisy totals, and are only read. A stored
+    /// protocol without a version is retired.
     /// </summary>
     public int? Version { get; init; }
 
-    /// <summary>Gets whether counts are exact wherever all hospitals agree to that; null: in a new protocol, yes.</summary>
+    /// <summary>Gets whether a study of version 2 or 3 asked for exact counts. A new one without the guarantee always has them.</summary>
     public bool? Exact { get; init; }
 
     /// <summary>Gets the probabilities from which a patient of a binary task is called positive; null: none.</summary>
@@ -43,6 +43,12 @@ public sealed record AnalysesSpec
     /// <summary>Gets the rising scores at which a finished model's further risk groups begin; null: a validation cuts again.</summary>
     public ImmutableArray<double>? RiskCuts { get; init; }
 
+    /// <summary>
+    /// Gets what each clinical column predicts of a finished model's slide score, [outputs, columns]; null: a validation with the guarantee
+    /// does not test whether the slides add.
+    /// </summary>
+    public ImmutableArray<double>? SlideMirror { get; init; }
+
     /// <summary>Gets the rising times at which survival is estimated; null: round times that fit the dictionary.</summary>
     public ImmutableArray<double>? Times { get; init; }
 
@@ -62,17 +68,8 @@ public sealed record AnalysesSpec
     /// <summary>Gets the model of the updated study with which the new ones are compared on the new patients; null: none.</summary>
     public string? EarlierModel { get; init; }
 
-    /// <summary>Gets whether a C-index from totals counts tied times as Harrell does (<see cref="TiedTimes"/>).</summary>
-    internal bool CountsTies => Version > OldestVersion;
-
-    /// <summary>Gets whether held-out patients get fewer and noisier sums than those who train (<see cref="HiddenOutcomes"/>).</summary>
-    internal bool HidesHeldOut => Version > OldestVersion;
-
-    /// <summary>Gets whether held-out patients are divided at the cut-offs of the patients on whom the model was developed.</summary>
-    internal bool KeepsRiskCuts => Version > OldestVersion;
-
-    /// <summary>Gets whether held-out patients of a study with differential privacy get <see cref="HeldOutDetails"/>.</summary>
-    internal bool HasPrivateDetails => Version > OldestVersion;
+    /// <summary>Gets whether tied times count half, held-out patients are cut again, and private ones have only their figure.</summary>
+    internal bool IsOfSecondVersion => Version == OldestVersion;
 
     /// <summary>Keeps the keys that a study with differential privacy has.</summary>
     internal AnalysesSpec KeepPrivate() => new() { Version = Version, CountOutliers = CountOutliers, MeasureScale = MeasureScale };

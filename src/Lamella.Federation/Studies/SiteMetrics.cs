@@ -24,7 +24,7 @@ internal static class SiteMetrics
     /// <summary>The site's part in the masked totals of <see cref="AnalysesSpec"/>, from which every report is written.</summary>
     public const string Analyses = "analyses";
 
-    /// <summary>Consent to counts without noise in these totals. Unless all sites give it, all add noise.</summary>
+    /// <summary>Consent to counts without noise in these totals, which a hospital without the guarantee sends.</summary>
     internal const string ExactTotals = "exact-totals";
 
     /// <summary>Says in plain words what a figure is; its name if it is unknown.</summary>
@@ -36,7 +36,7 @@ internal static class SiteMetrics
         TestMetrics => "how well models predict the test patients",
         TestCalibration => "whether predicted risks match the test patients' outcomes",
         TileCounts => "counts of the tissue that pathologists name",
-        Analyses => "noisy totals for the report's figures, curves, adjusted ratios and subgroups",
+        Analyses => "totals for the report's figures, curves, adjusted ratios and subgroups",
         ExactTotals => "exact counts in the report's totals, where the smallest cell counts patients of any outcome",
         QuestionCounts.Metric => "noisy counts of patients that answer a question",
         _ => metric,
@@ -46,7 +46,7 @@ internal static class SiteMetrics
     public static ImmutableArray<string> AskedBy(StudyProtocol protocol) =>
         [.. AskedInRounds(protocol).Append(TestMetrics)
             .Concat(protocol.Reporting.TileCategories is null ? [] : [TileCounts])
-            .Concat(protocol.Plan.Recipe.PermitsExactTotals ? [ExactTotals] : [])
+            .Concat(protocol.Plan.HasExactTotals ? [ExactTotals] : [])
             .Order(StringComparer.Ordinal)];
 
     /// <summary>Gets the figures that a protocol's rounds request.</summary>
@@ -69,7 +69,11 @@ internal static class SiteMetrics
     public static ImmutableArray<string> NeededBy(StudyProtocol protocol) =>
         protocol.IsEvaluation ? [TestMetrics] : [.. AskedInRounds(protocol).Where(m => m is not (TrainingLoss or Analyses))];
 
-    /// <summary>Lists the figures that an approval can withhold. Without consent to exact totals, they still leave, with noise.</summary>
+    /// <summary>Lists the totals that a hospital's new approval must allow, since the report is written from them.</summary>
+    internal static ImmutableArray<string> ListTotals(StudyProtocol protocol, SiteId site) =>
+        protocol.Plan.HasGuarantee(site) ? [Analyses] : [Analyses, ExactTotals];
+
+    /// <summary>Lists the figures that an approval can withhold.</summary>
     internal static IEnumerable<string> ListOptional(StudyProtocol protocol) =>
         AskedBy(protocol).Except([Analyses, ExactTotals, .. NeededBy(protocol)]);
 

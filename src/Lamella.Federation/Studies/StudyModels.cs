@@ -102,19 +102,20 @@ internal static class StudyModels
             return protocol.ChoosesPrimary() ? null : protocol.Primary;
 
         var runs = study.Runs.ToLookup(run => run.Strategy, state.RunOf);
-        if (PrimaryChoice.FindRecorded(state, study) is { } chosen && runs[chosen].Any(run => StudyTally.Read(study, run) is not null))
-            return chosen;
-        return protocol.ChoosePrimary(ReadLoss);
+        if (protocol.ChoosesByResult())
+            return protocol.ListCandidates().FirstOrDefault(name => runs[name].Any(HasTable));
+        return protocol.ChoosePrimary(name =>
+            runs[name].All(run => run.IsScorable) ? runs[name].Average(run => run.BestModel?.Loss) : null);
 
-        double? ReadLoss(string name)
-        {
-            if (!runs[name].All(run => run.IsScorable))
-                return null;
-            if (protocol.Primary != ByResult)
-                return runs[name].Average(run => run.BestModel?.Loss);
-            return -runs[name].Max(run => StudyTally.Read(study, run)?.GetFigures(protocol.ForModel(name)).Overall?.Value);
-        }
+        static bool HasTable(RunState run) => run.IsScorable && ExactTallies.IsOfPrimary(new TallyTotals(run.Masks!.Tally));
     }
+
+    /// <summary>
+    /// Gets whether a model gets the exact tables of outcomes. Of several strategies or candidates, the first does, because the tally comes
+    /// before any choice.
+    /// </summary>
+    internal static bool HasExactTable(this StudyProtocol study, string model) =>
+        model == (study.Models is null ? study.Strategies[0].Name : study.ListCandidates()[0]);
 
     /// <summary>Gets whether the models of a proposed study match its strategies, and can be trained.</summary>
     internal static bool AreValid(StudyProtocol study) => study.Models is not { } models ? study.Primary is null

@@ -84,6 +84,12 @@ public sealed record StudyProtocol
     /// <summary>Gets the guarantee of differential privacy; null for none.</summary>
     public PrivacySpec? Privacy { get; init; }
 
+    /// <summary>
+    /// Gets the guarantee of the external hospitals, in a validation or beside hospitals that train under an agreement; null: they send
+    /// exact totals too.
+    /// </summary>
+    public PrivacySpec? ExternalPrivacy { get; init; }
+
     /// <summary>Gets the metrics, intervals and suppression.</summary>
     public ReportingSpec Reporting { get; init; } = new();
 
@@ -123,6 +129,12 @@ public sealed record StudyProtocol
 
     /// <summary>Gets whether the study is only stored and read, because it has one of the <see cref="RetiredKeys"/>.</summary>
     internal bool IsRetired => RetiredKeys.Find(this).Any();
+
+    /// <summary>Gets whether it was approved with totals that no hospital sends any more. A finished study keeps its report.</summary>
+    internal bool HasRetiredTotals => HasOlderTotals && (Privacy is null || Analyses!.IsOfSecondVersion);
+
+    /// <summary>Gets whether an earlier release began it. Its models keep their risks.</summary>
+    internal bool HasOlderTotals => Analyses?.Version < AnalysesSpec.NewestVersion;
 
     /// <summary>Gets whether the patients of several hospitals are in one place, and get exact figures.</summary>
     internal bool IsPooled => OneComputer is true && Sites.Length > 1 && this.EachModel().All(model => model.Plan.Recipe.CanRunLocally);

@@ -13,6 +13,11 @@ internal sealed record StudyState(string Study, StudyProtocol Protocol, StudyPro
     /// <summary>Gets each site's last request for a change, unless the site has answered since.</summary>
     internal ImmutableDictionary<SiteId, ChangeRequested> ChangeRequests { get; init; } = [];
 
+    /// <summary>
+    /// Gets the further hospitals that each training hospital lets test the study's models (<see cref="RecipientRules"/>).
+    /// </summary>
+    internal ImmutableHashSet<(SiteId Trainer, SiteId Recipient)> Recipients { get; init; } = [];
+
     /// <summary>Gets the error code of each site whose last work for the study failed.</summary>
     public ImmutableSortedDictionary<SiteId, string> Failures { get; init; } = ImmutableSortedDictionary<SiteId, string>.Empty;
 

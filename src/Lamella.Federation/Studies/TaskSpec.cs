@@ -8,7 +8,7 @@ namespace Lamella.Federation;
 [JsonDerivedType(typeof(MulticlassTask), "multiclass")]
 [JsonDerivedType(typeof(SurvivalTask), "survival")]
 [JsonDerivedType(typeof(RegressionTask), "regression")]
-public abstract record TaskSpec
+public closed record TaskSpec
 {
     private protected TaskSpec()
     {

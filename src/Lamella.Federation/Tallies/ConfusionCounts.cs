@@ -24,22 +24,13 @@ internal sealed class ConfusionCounts(StudyProtocol model)
         return [.. Classification.Confusion(patients).Cast<int>().Select(count => (double)count)];
     }
 
+    /// <summary>Counts the matrix of two classes, in which a patient is called positive from a threshold.</summary>
+    public static double[] CountAt(ScoredPatients patients, double threshold) =>
+        Tally.Count(patients.Outcome.Zip(patients.Scores, (outcome, score) => (2 * (int)outcome) + (score >= (float)threshold ? 1 : 0)), 4);
+
     private static Tally Declare(int cells, PatientSum sum) =>
-        Tally.OfCounts(Name, round: 1, cells, Words, sum).ServingCurves(OutcomeSum.Count) with { Use = TallyUse.NoisyOutcomes };
+        Tally.OfCounts(Name, round: 1, cells, Words, sum) with { Use = TallyUse.OtherModels };
 
-    private double[] CountAtThresholds(TalliedPatients patients, TallyTotals earlier)
-    {
-        var counts = new double[4 * thresholds.Length];
-        foreach (var (matrix, threshold) in thresholds.Index())
-        {
-            for (var i = 0; i < patients.Scored.Count; i++)
-            {
-                var trueClass = (int)patients.Scored.Outcome[i];
-                var predictedClass = patients.Scored.Scores[i] >= (float)threshold ? 1 : 0;
-                counts[(4 * matrix) + (2 * trueClass) + predictedClass]++;
-            }
-        }
-
-        return counts;
-    }
+    private double[] CountAtThresholds(TalliedPatients patients, TallyTotals earlier) =>
+        [.. thresholds.SelectMany(threshold => CountAt(patients.Scored, threshold))];
 }

@@ -10,7 +10,7 @@ internal static class CorrectionCounts
     public static Tally Declare()
     {
         var words = $"the number of slides excluded by hand, and of outlined ones, up to {SlideCounts.MaxOfPatient} each";
-        return Tally.OfCounts(Name, round: 0, cells: 2, words, Count) with { IsAboutModel = false, ExactNoise = 0 };
+        return Tally.OfExactCounts(Name, round: 0, cells: 2, words, Count) with { IsAboutModel = false };
     }
 
     public static (double Excluded, double Outlined) Read(TallyTotals totals) => (totals[Name][0], totals[Name][1]);

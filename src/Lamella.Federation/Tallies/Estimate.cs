@@ -26,6 +26,10 @@ internal sealed record Estimate(double Value, double SamplingVariance, double No
 
     public double StandardError => Math.Sqrt((VarianceFactor * SamplingVariance) + NoiseVariance);
 
+    /// <inheritdoc cref="VarianceFactor"/>
+    public static double GetVarianceFactor(StudyProtocol model, PatientGroup group) =>
+        model.Split is CrossValidation && group == PatientGroup.Development ? 2 : 1;
+
     /// <summary>Gets Wald's interval, or for an AUC or a C-index the score interval of <see cref="AucInterval"/>.</summary>
     /// <param name="z">The quantile of the normal distribution for the interval's level.</param>
     public Interval GetInterval(double z = Interval.Z95)

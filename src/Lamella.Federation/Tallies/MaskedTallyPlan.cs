@@ -1,17 +1,17 @@
 namespace Lamella.Federation;
 
-/// <summary>The tallies of the masked recipe: the same totals for the training patients and for each held-out group.</summary>
+/// <summary>The tallies of the masked recipe: the same exact totals for each group, unless its hospitals have the guarantee.</summary>
 internal sealed class MaskedTallyPlan : TallyPlan
 {
-    public MaskedTallyPlan(StudyProtocol model)
-        : base(model, model.Plan.Recipe.PermitsExactTotals ? new ExactBins(model) : new ScoreBins(model))
-    {
-        if (Bins is ExactBins exact)
-            Exact = new ExactTallies(model, exact, Effects);
+    private readonly PrivateTally? ofTesters;
 
-        HasBrierScore = model.Task is BinaryTask or MulticlassTask;
-        if (model.Task is BinaryTask)
-            Slope = new CalibrationSlope(Bins);
+    public MaskedTallyPlan(StudyProtocol model)
+        : base(model)
+    {
+        Exact = new ExactTallies(model, Bins, Effects);
+        Rescales = Rescaling.AppliesTo(model);
+        if (Rescales || model.Task is BinaryTask)
+            Slope = new CalibrationSlope(model, Bins);
         if (model.Task is SurvivalTask)
             FollowUp = new MedianFollowUp(Bins);
         if (model.Inputs.Bags is { Kind: BagKind.Tiles })
@@ -20,65 +20,35 @@ internal sealed class MaskedTallyPlan : TallyPlan
             SlideGain = new SlideGain(model, Bins);
         if (model is { Updates: not null, Analyses.EarlierModel: not null, IsEvaluation: false })
             Update = new UpdateComparison(model, Bins);
-        if (HospitalCalibration.AppliesTo(model))
-            HospitalCalibration = new HospitalCalibration(model, Bins, Effects.RiskGroups);
+
+        // The test of the slides needs the training patients' mirror, which follows their vote.
+        if (model.ExternalPrivacy is not null)
+            ofTesters = new TesterReport(model).Create(model.IsEvaluation ? 0 : Math.Max(HeldOutRound, ClinicalMirror.Round + 2));
     }
 
-    protected override Protection Protection => Protection.Perturbation;
+    /// <summary>Gets the round in which held-out patients are first scored. They test the rescaled model, so they wait for it.</summary>
+    private int HeldOutRound => Rescales ? CalibrationSlope.Steps + 2 : 1;
 
-    public override int CountNeeded(PatientGroup group)
+    public override PrivateTally? FindPrivate(PatientGroup group) => group == PatientGroup.External ? ofTesters : null;
+
+    /// <summary>Lists the sums of a group under the names that they have in any group, and from round 0.</summary>
+    public List<Tally> List(PatientGroup group)
     {
-        if (Model.Plan.Groups.ListSites(group).Length != 2)
-            return base.CountNeeded(group);
-
-        // Each of two hospitals adds the full noise, which doubles its variance.
-        return Model.Reporting.MinimumCell + (int)(Math.Sqrt(2) * NoiseMargin);
-    }
-
-    public override TalliedFigures ReadFigures(StudyTally tally, PatientGroup group) => new TalliedFigures(Model, tally, group).Read();
-
-    /// <summary>Lists the tallies of the main group as they are before any limit for small groups.</summary>
-    public IEnumerable<Tally> ListPlain() => Declare(Model.Plan.Groups.Main).OrderBy(tally => tally.Round);
-
-    protected override IEnumerable<Tally> Declare()
-    {
-        var tallies = Model.IsEvaluation ? [] : Declare(PatientGroup.Development);
-
-        // The vote comes first. A held-out group takes it in the round in which it counts its patients.
-        if (Exact is not null)
-        {
-            var groups = Model.Plan.Groups.Further.Prepend(Model.Plan.Groups.Main);
-            tallies = [.. groups.Select(ExactVote.Declare), .. tallies.Select(tally => tally with { Round = tally.Round + 1 })];
-        }
-
-        foreach (var group in Model.Plan.Groups.HeldOut)
-            tallies.AddRange(new HeldOutTallies(Model, group).Declare(DeclareHeldOut(group)));
-        tallies.AddRange(Update?.Declare() ?? []);
-        return tallies;
-    }
-
-    /// <summary>Hidden outcomes have no exact table, and get calibrations that need none.</summary>
-    private List<Tally> DeclareHeldOut(PatientGroup group)
-    {
-        if (HiddenOutcomes.Find(Model, group) is null)
-            return Declare(group);
-
-        var ofHospitals = group == PatientGroup.External ? HospitalCalibration?.Declare() : null;
-        return [.. Declare(group, hidesOutcomes: true), .. ofHospitals ?? [], .. Effects.RiskGroups?.DeclareHeldOut() ?? []];
-    }
-
-    private List<Tally> Declare(PatientGroup group, bool hidesOutcomes = false)
-    {
-        var tallies = Cohort.Declare().ToList();
-        tallies.AddRange(Bins.Declare());
-        tallies.AddRange(Overall.Declare());
+        List<Tally> tallies = [.. Cohort.Declare(), .. Bins.Declare(), .. Exact!.Declare(), .. new ConfusionCounts(Model).Declare()];
+        tallies.AddRange(Model.Task is RegressionTask ? new OverallRSquared(Bins).Declare() : new OverallConcordance(Exact.Bins).Declare());
         tallies.AddRange(Stratified.Declare(group));
         tallies.AddRange(Effects.Declare());
-        tallies.AddRange(Slope?.Declare(hidesOutcomes) ?? []);
-        if (HasBrierScore)
+        var isRescaled = Rescales && group == PatientGroup.Development;
+        if (isRescaled || Model.Task is BinaryTask)
+            tallies.AddRange(Slope!.Declare());
+        if (isRescaled)
+            tallies.AddRange(Slope!.DeclareRescaling());
+        if (Model.Task is BinaryTask or MulticlassTask)
             tallies.Add(BrierScore.Declare());
         if (FollowUp is not null)
             tallies.Add(FollowUp.Declare());
+        if (group != PatientGroup.Development && Effects.RiskGroups is { } risks)
+            tallies.Add(risks.DeclareSizes());
         if (group == Model.Plan.Groups.Main)
         {
             tallies.AddRange(TileCount?.Declare() ?? []);
@@ -86,7 +56,19 @@ internal sealed class MaskedTallyPlan : TallyPlan
         }
 
         // The ratios and the gain share the scale of the slide score.
-        tallies = [.. tallies.DistinctBy(tally => tally.Name)];
-        return Exact?.Extend(tallies) ?? tallies;
+        return [.. tallies.DistinctBy(tally => tally.Name)];
+    }
+
+    /// <summary>The vote comes first. A held-out group takes it in the round in which it counts its patients.</summary>
+    protected override IEnumerable<Tally> Declare()
+    {
+        var groups = Model.Plan.Groups;
+        var tallies = groups.Exact.Select(ExactVote.Declare).ToList();
+        if (!Model.IsEvaluation)
+            tallies.AddRange(List(PatientGroup.Development).Select(tally => tally with { Round = tally.Round + 1 }));
+        foreach (var group in groups.HeldOut)
+            tallies.AddRange(FindPrivate(group)?.Declare() ?? new HeldOutTallies(Model, group).Declare(List(group), HeldOutRound));
+        tallies.AddRange(Update?.Declare() ?? []);
+        return tallies;
     }
 }

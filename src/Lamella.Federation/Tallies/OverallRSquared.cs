@@ -4,20 +4,21 @@ namespace Lamella.Federation;
 /// Tallies the coefficient of determination over all patients: <c>R2 = 1 - RSS / TSS</c>, with <c>RSS = sum((y - prediction)^2)</c> and
 /// <c>TSS = sum(y^2) - sum(y)^2 / n</c>. Outcomes and predictions are in the outcome's declared scale, and clipped.
 /// </summary>
-internal sealed class OverallRSquared(ScoreBins bins) : IOverallFigure
+internal sealed class OverallRSquared(ScoreBins bins)
 {
     private const string SumsName = "errors";
     private const string SquaresName = "error-squares";
 
     public IEnumerable<Tally> Declare()
     {
-        yield return Tally.OfSums(SumsName, round: 1, cells: 3, "the outcome, its square and the squared error, scaled and clipped",
-            SumOutcomesAndErrors).WithExactNoise(Tally.SlightNoise).Serving(OutcomeSum.Difference);
+        yield return new Tally(SumsName, Round: 1, Cells: 3, Tally.SlightNoise,
+            "the outcome, its square and the squared error, scaled and clipped", SumOutcomesAndErrors);
         yield return Tally.OfSums(SquaresName, round: 2, cells: 1, "the square of what the patient changes in R\u00B2",
-            SumSquaredInfluences).Serving(OutcomeSum.Squares);
+            SumSquaredInfluences);
     }
 
-    public Estimate? Read(TallyTotals totals, TallyTotals reference, int minimumCell)
+    /// <summary>Reads the figure; null if too few patients stand behind it, or their outcomes hardly differ.</summary>
+    public Estimate? Read(TallyTotals totals, int minimumCell)
     {
         var (mean, totalSquares, unexplained) = ReadSums(totals);
         if (ScoreBins.CountPatients(totals) < Math.Max(2, minimumCell))
@@ -26,14 +27,14 @@ internal sealed class OverallRSquared(ScoreBins bins) : IOverallFigure
             return null;
 
         // Infinitesimal jackknife: the variance is the sum of the patients' squared influences.
-        var squaresNoise = totals.GetNoise(OutcomeSum.Squares, totals.SumNoise);
+        var squaresNoise = totals.GetNoise(SquaresName, Tally.SumNoise);
         var samplingVariance = Math.Max(totals[SquaresName][0], squaresNoise) / (totalSquares * totalSquares);
 
         // Delta method. With u = RSS / TSS, the derivatives of u, times TSS, are 1 by RSS, -u by sum(y^2), 2 u mean by sum(y), and
         // -u mean^2 by n.
-        var noise = totals.GetNoise(OutcomeSum.Difference, totals.SlightNoise);
+        var noise = totals.GetNoise(SumsName, Tally.SlightNoise);
         var fromSums = noise * noise * (1 + (unexplained * unexplained * (1 + (4 * mean * mean))));
-        var fromCount = Math.Pow(totals.PlainCountNoise * unexplained * mean * mean, 2);
+        var fromCount = Math.Pow(totals.GetNoise(ScoreBins.Patients, declared: 0) * unexplained * mean * mean, 2);
         var noiseVariance = (fromSums + fromCount) / (totalSquares * totalSquares);
         return new Estimate(Math.Min(1, 1 - unexplained), samplingVariance, noiseVariance);
     }

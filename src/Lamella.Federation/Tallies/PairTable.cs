@@ -22,9 +22,6 @@ internal readonly record struct PairCounts(double Concordant, double Comparable)
 /// <param name="counts">[times, outcomes, bins]; the event is the second outcome.</param>
 internal sealed class PairTable(double[] counts, int times, int bins)
 {
-    /// <summary>Cells that were fitted to an exact number add up to it within this.</summary>
-    private const double Rounding = 1e-6;
-
     public int Times => times;
 
     public int Bins => bins;
@@ -33,7 +30,7 @@ internal sealed class PairTable(double[] counts, int times, int bins)
 
     public bool IsSurvival => times > 1;
 
-    private ImmutableArray<TiedPatientCounts> Ties { get; init; } = [];
+    public ImmutableArray<TiedPatientCounts> Ties { get; private init; } = [];
 
     public double this[int time, bool isEvent, int bin] => counts[IndexOf(new PairPoint(time, isEvent, bin), bins)];
 
@@ -54,33 +51,17 @@ internal sealed class PairTable(double[] counts, int times, int bins)
         return (events, others);
     }
 
-    /// <summary>Gets whether either of these groups may be smaller than the smallest cell.</summary>
-    /// <param name="countNoise">The standard deviation of each count.</param>
-    public bool HasSmallClass(int minimumCell, double countNoise)
+    /// <summary>Gets whether either of these groups is smaller than the smallest cell.</summary>
+    public bool HasSmallClass(double minimumCell)
     {
+        // Cells that were fitted to an exact number add up to it within this.
+        const double Rounding = 1e-6;
         var sizes = GetClassSizes();
-        var limit = GetSmallestClass(minimumCell, countNoise) - Rounding;
-        return sizes.With < limit || sizes.Without < limit;
-    }
-
-    /// <summary>Noise must not lift a small group over the limit, so the limit rises by the standard deviation of a group's size.</summary>
-    public double GetSmallestClass(int minimumCell, double countNoise) => Math.Max(2, minimumCell) + (countNoise * Math.Sqrt(times * bins));
-
-    /// <summary>Shifts the cells of each outcome equally, so that they add up to a total with less noise.</summary>
-    public PairTable ShiftTo(double events, double others)
-    {
-        var eventShift = (events - Count(isEvent: true)) / (times * bins);
-        var otherShift = (others - Count(isEvent: false)) / (times * bins);
-        var shifted = Cells.Select(cell => cell.Count + (cell.Middle.IsEvent ? eventShift : otherShift));
-        return new([.. shifted], times, bins) { Ties = Ties };
+        return Math.Min(sizes.With, sizes.Without) < Math.Max(2, minimumCell) - Rounding;
     }
 
     /// <summary>Gets the same table, in which some groups of patients each share a time.</summary>
     public PairTable WithTies(IEnumerable<TiedPatientCounts> ties) => new(counts, times, bins) { Ties = [.. ties] };
-
-    /// <summary>Subtracts a multiple of another table, cell by cell.</summary>
-    public PairTable Subtract(PairTable other, double factor) =>
-        new([.. counts.Zip(other.Cells, (count, cell) => count - (factor * cell.Count))], times, bins);
 
     /// <summary>Counts the pairs that a patient forms with those of the table.</summary>
     public PairCounts CountPairsWith(PairPoint patient)
@@ -112,25 +93,6 @@ internal sealed class PairTable(double[] counts, int times, int bins)
         }
 
         return Ties.Aggregate(new PairCounts(concordant, comparable), (pairs, tied) => pairs.Add(tied.CorrectPairs()));
-    }
-
-    /// <summary>Gets the standard deviation that noise on the counts gives the number of comparable pairs (delta method).</summary>
-    public double GetNoiseOfPairs(double countNoise)
-    {
-        var squaredDerivatives = Cells.Sum(cell => Math.Pow(CountPairsWith(cell.Middle).Comparable, 2));
-        return countNoise * Math.Sqrt(squaredDerivatives);
-    }
-
-    /// <summary>Gets the same for a table that <see cref="ShiftTo"/> has given.</summary>
-    /// <param name="eventNoise">The standard deviation of the events to which it was shifted.</param>
-    public double GetNoiseOfShiftedPairs(double countNoise, double eventNoise)
-    {
-        var derivatives = Cells.ToLookup(cell => cell.Middle.IsEvent, cell => CountPairsWith(cell.Middle).Comparable);
-
-        // The shift removes the mean noise of each outcome's cells. An event more is another patient fewer.
-        var spread = derivatives.Sum(own => own.Sum(derivative => Math.Pow(derivative - own.Average(), 2)));
-        var perEvent = derivatives[true].Average() - derivatives[false].Average();
-        return double.Hypot(countNoise * Math.Sqrt(spread), eventNoise * perEvent);
     }
 
     /// <summary>Gets the chances that two patients are concordant, and comparable.</summary>

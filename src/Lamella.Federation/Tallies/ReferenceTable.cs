@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>
-/// The table of the training hospitals, with which each patient is compared. A patient's residual is
+/// The table of a group, with which each patient is compared. A patient's residual is
 /// <c>concordant pairs - Concordance * comparable pairs</c>, over the pairs that she forms with the patients of the table. Over the
 /// table's number of pairs, that is her influence on the AUC (the structural component of DeLong et al. 1988) or on the C-index.
 /// </summary>
@@ -42,15 +42,6 @@ internal sealed class ReferenceTable
     public double MaxInfluence { get; }
 
     public double GetResidual(PairCounts pairs) => pairs.Concordant - (Concordance * pairs.Comparable);
-
-    /// <summary>Gets the standard deviation of the residual over the pairs that the noise on the counts forms with itself.</summary>
-    public double GetResidualOfNoise(double countNoise)
-    {
-        // For independent normal noise e of deviation s, the form sum(q_ij e_i e_j) / 2 has the variance s^4 sum(q_ij^2) / 2.
-        var middles = Table.Cells.Select(cell => cell.Middle).ToList();
-        var squares = middles.Sum(first => middles.Sum(second => Math.Pow(GetResidual(Table.Compare(first, second)), 2)));
-        return countNoise * countNoise * Math.Sqrt(squares / 2);
-    }
 
     /// <summary>Gets a patient's residual as a hospital sends it, between -1 and 1.</summary>
     public double GetScaledResidual(PairPoint patient)

@@ -15,7 +15,7 @@ internal static class SlideCounts
     public static Tally Declare()
     {
         var words = $"the number of slides used, and left out for each reason, up to {MaxOfPatient} each";
-        return Tally.OfCounts(Name, round: 0, cells: Uses.Length, words, Count) with { IsAboutModel = false, ExactNoise = 0 };
+        return Tally.OfExactCounts(Name, round: 0, cells: Uses.Length, words, Count) with { IsAboutModel = false };
     }
 
     public static ImmutableSortedDictionary<SlideUse, double> Read(TallyTotals totals) =>

@@ -21,7 +21,6 @@ internal sealed class StratifiedMetrics
         OverClinical = new("over-clinical", "the hospital's difference from the clinical model", CompareWithClinical)
         {
             MaxValue = limit,
-            Kind = OutcomeSum.Difference,
         };
     }
 
@@ -29,8 +28,8 @@ internal sealed class StratifiedMetrics
 
     public WithinFigure OverOwn { get; }
 
-    /// <summary>Gets the model's metric on the pairs of patients behind <see cref="OverOwn"/>; null in the first version.</summary>
-    public WithinFigure? BesideOwn { get; init; }
+    /// <summary>Gets the model's metric on the pairs of patients behind <see cref="OverOwn"/>.</summary>
+    public WithinFigure BesideOwn { get; }
 
     /// <summary>Gets the difference from the study's model on clinical variables alone; null unless the model reads slides.</summary>
     public WithinFigure? OverClinical { get; }

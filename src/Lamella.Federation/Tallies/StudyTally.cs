@@ -5,7 +5,7 @@ namespace Lamella.Federation;
 /// <summary>All that a ledger has about the tally of a model. Reports read nothing else for their figures over all hospitals.</summary>
 /// <param name="Summed">The number of main hospitals that added noise to masked totals; 0 on one computer.</param>
 /// <param name="Hospitals">Those whose patients are in the totals, each with the training patients that it signed.</param>
-internal record StudyTally(ImmutableArray<TallyTotal> Totals, int Summed, ImmutableArray<TalliedHospital> Hospitals)
+internal sealed record StudyTally(ImmutableArray<TallyTotal> Totals, int Summed, ImmutableArray<TalliedHospital> Hospitals)
 {
     /// <summary>Gets the held-out groups beside the main one, whose sums are among the <see cref="Totals"/>.</summary>
     public ImmutableArray<GroupMembers> Further { get; init; } = [];
@@ -21,49 +21,47 @@ internal record StudyTally(ImmutableArray<TallyTotal> Totals, int Summed, Immuta
     [JsonIgnore]
     public ImmutableDictionary<PatientGroup, (double With, double Without)[]> AssumedShares { get; init; } = [];
 
-    /// <summary>Gets the plain sums of each group whose patients are on this computer, with these patients.</summary>
+    /// <summary>Gets the patients of each group that is on this computer. Such a group has no totals.</summary>
     [JsonIgnore]
-    public ImmutableDictionary<PatientGroup, TallyTotals> AtHand { get; init; } = [];
+    public ImmutableDictionary<PatientGroup, TalliedPatients> AtHand { get; init; } = [];
 
-    /// <summary>Gets whether a rule has made its model the primary one during the tally (<see cref="PrimaryChoice"/>).</summary>
-    [JsonIgnore]
-    public bool IsChosen { get; init; }
+    /// <summary>Gets the tally of a study whose patients are all on this computer.</summary>
+    public static StudyTally OfPatients(StudyProtocol model, ImmutableDictionary<PatientGroup, TalliedPatients> groups)
+    {
+        ImmutableArray<TalliedHospital> ListHospitals(PatientGroup group) =>
+            [.. groups[group].ListStrata().Select(own => new TalliedHospital(own.Site!.Value, own.Scored.Count))];
+        return new StudyTally(Totals: [], Summed: 0, ListHospitals(model.Plan.Groups.Main))
+        {
+            Further = [.. model.Plan.Groups.Further.Select(group => new GroupMembers(group, Summed: 0, ListHospitals(group)))],
+            AtHand = groups,
+        };
+    }
 
     /// <summary>Reads the tally of a run; null if it has none, or has not finished.</summary>
     public static StudyTally? Read(StudyState study, RunState run)
     {
         if (!run.IsScorable || !study.Plan[run.Run.Strategy].IsTallied(run.Run))
             return null;
-        return TallyRules.HasEnded(study, run) ? ReadSoFar(study, run) : null;
-    }
+        if (run.Masks is not { TallyRounds: > 0 } masks)
+            return null;
 
-    /// <summary>Reads the masked totals of the rounds that a run has finished.</summary>
-    public static StudyTally ReadSoFar(StudyState study, RunState run)
-    {
         var main = ReadMembers(study, run, study.Plan.Groups.Main);
-        return new StudyTally(run.Masks!.Tally, main.Summed, main.Hospitals)
+        return new StudyTally(masks.Tally, main.Summed, main.Hospitals)
         {
             Further = [.. study.Plan.Groups.Further.Select(group => ReadMembers(study, run, group))],
-            IsChosen = run.Masks.Primary == run.Run.Strategy,
         };
     }
 
-    /// <summary>Gets the figures of the main group.</summary>
-    public TalliedFigures GetFigures(StudyProtocol model) => ReadFigures(model, model.Plan.Groups.Main);
+    /// <summary>Reads the rescaling of a run's model; null for none.</summary>
+    public static Rescaling? ReadRescaling(StudyState study, RunState run) =>
+        run.Masks is { } masks ? study.Plan[run.Run.Strategy].Tally?.ReadRescaling(new TallyTotals(masks.Tally)) : null;
 
-    /// <summary>Gets the figures of each further group.</summary>
-    public IEnumerable<TalliedFigures> ListFurtherFigures(StudyProtocol model)
+    /// <summary>Adds the patients of a protocol's <see cref="StudyProtocol.AddedCohorts"/>, as its external group.</summary>
+    public StudyTally AddCohorts(ImmutableArray<TalliedHospital> cohorts, TalliedPatients patients) => this with
     {
-        foreach (var (group, summed, hospitals) in Further)
-            yield return (this with { Summed = summed, Hospitals = hospitals, Further = [] }).ReadFigures(model, group);
-    }
-
-    private TalliedFigures ReadFigures(StudyProtocol model, PatientGroup group)
-    {
-        if (AtHand.ContainsKey(group))
-            return new LocalFigures(model, this, group).Read();
-        return model.Plan.Methods[0].Tally!.ReadFigures(this, group);
-    }
+        Further = [new GroupMembers(PatientGroup.External, Summed: 0, cohorts), .. Further],
+        AtHand = AtHand.Add(PatientGroup.External, patients),
+    };
 
     private static GroupMembers ReadMembers(StudyState study, RunState run, PatientGroup group)
     {

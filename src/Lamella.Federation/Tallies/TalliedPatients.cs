@@ -37,7 +37,10 @@ internal sealed record TalliedPatients(ScoredPatients Scored)
     /// <summary>Gets the number of held-out patients that the hospital reports. A withdrawal of consent must not change it.</summary>
     public int ReportedCount { get; init; } = Scored.Count;
 
-    /// <summary>Gets the clinical values and then the outcome of every included patient.</summary>
+    /// <summary>Gets the number of included patients. In a single split, not all of them are tested.</summary>
+    public int Included { get; init; } = Scored.Count;
+
+    /// <summary>Gets the clinical values and then the outcome of every tested patient.</summary>
     public IReadOnlyList<double[]> Rows { get; init; } = [];
 
     /// <summary>Gets the patients who were found and excluded, by reason.</summary>
@@ -56,6 +59,9 @@ internal sealed record TalliedPatients(ScoredPatients Scored)
     public IReadOnlyList<TalliedPatients> Strata { get; init; } = [];
 
     public bool AllFinite => Scored.AllFinite && (OfSlides ?? []).All(float.IsFinite);
+
+    /// <summary>Gets patients under the guarantee. Nothing else about them is in reach of the sums.</summary>
+    public static TalliedPatients OfPrivate(List<ReportPatient> patients) => new(new ScoredPatients([], [])) { Standardised = patients };
 
     /// <summary>Pools cohorts or hospitals on one computer, each of which stays a stratum.</summary>
     public static TalliedPatients Pool(List<TalliedPatients> strata)

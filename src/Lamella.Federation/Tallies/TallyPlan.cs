@@ -8,16 +8,12 @@ internal abstract class TallyPlan
     /// <summary>The ledger keeps so many decimals of a total, far below its noise.</summary>
     private const int Decimals = 4;
 
-    /// <summary>Events are counted in five intervals of time, so the noise on their number has a standard deviation of about 8.</summary>
-    private const int EventMargin = 30;
-
-    protected TallyPlan(StudyProtocol model, ScoreBins bins)
+    protected TallyPlan(StudyProtocol model)
     {
         Model = model;
         Cohort = new CohortCounts(model);
-        Bins = bins;
-        Overall = model.Task is RegressionTask ? new OverallRSquared(bins) : new OverallConcordance(bins);
-        Stratified = new StratifiedMetrics(model, bins);
+        Bins = new ScoreBins(model);
+        Stratified = new StratifiedMetrics(model, Bins);
         Effects = new EffectPlan(model, Stratified);
     }
 
@@ -32,15 +28,14 @@ internal abstract class TallyPlan
 
     public ScoreBins Bins { get; }
 
-    public IOverallFigure Overall { get; protected init; }
-
-    public StratifiedMetrics Stratified { get; protected init; }
+    public StratifiedMetrics Stratified { get; }
 
     public EffectPlan Effects { get; protected init; }
 
     public CalibrationSlope? Slope { get; protected init; }
 
-    public HospitalCalibration? HospitalCalibration { get; protected init; }
+    /// <inheritdoc cref="Rescaling.AppliesTo"/>
+    public bool Rescales { get; protected init; }
 
     public MedianFollowUp? FollowUp { get; protected init; }
 
@@ -50,33 +45,18 @@ internal abstract class TallyPlan
 
     public UpdateComparison? Update { get; protected init; }
 
-    public bool HasBrierScore { get; protected init; }
-
-    /// <summary>Gets what a group with exact totals adds; null if the protocol permits none.</summary>
+    /// <summary>Gets the exact counts of a group without the guarantee; null if the training has it.</summary>
     public ExactTallies? Exact { get; protected init; }
 
-    /// <summary>Gets the first round that depends on which model is the primary one; null if none does.</summary>
-    public int? PrimaryRound => Exact is null ? null : ExactTallies.PrimaryRound + 1;
-
     /// <summary>Gets whether patients are scored again without their clinical values.</summary>
-    public bool NeedsSlideScores => Effects.NeedsSlideScores || SlideGain is not null;
-
-    /// <summary>Gets the number of a survival study's risk groups, and the times at which their survival is estimated.</summary>
-    public virtual (int Count, ImmutableArray<double> Times) RiskLayout => (Effects.RiskGroups!.Count, Effects.RiskGroups.Times);
-
-    /// <summary>Gets the fewest held-out patients who get more totals than their number.</summary>
-    public virtual int MinHeldOutPatients => Tally.MinGroup;
+    public bool NeedsSlideScores =>
+        Effects.NeedsSlideScores || SlideGain is not null || Model.Analyses!.SlideMirror is not null;
 
     protected StudyProtocol Model { get; }
 
-    /// <summary>Gets what hides single patients in the totals, besides masks.</summary>
-    protected abstract Protection Protection { get; }
-
-    /// <summary>
-    /// Gets the patients that a figure needs beyond the smallest cell, roughly: one standard deviation of a count's noise, and as many
-    /// as that noise can take away.
-    /// </summary>
-    protected int NoiseMargin => Model.Task is SurvivalTask ? EventMargin : 8;
+    /// <summary>Gets what hides single patients in the totals of the main group, besides masks.</summary>
+    private Protection Protection =>
+        FindPrivate(Model.Plan.Groups.Main) is null ? Protection.Perturbation : Protection.DifferentialPrivacy;
 
     /// <summary>Gets the variable whose declared scale bounds what a patient adds: the time, or a numeric outcome.</summary>
     public static Variable ScaleOf(StudyProtocol model) => model.Dictionary.First(v => v.Name == model.Task.OutcomeVariables[0]);
@@ -88,39 +68,33 @@ internal abstract class TallyPlan
         return hasTypical && variable.Spread > 0;
     }
 
-    /// <summary>Gets whether totals are those of some tallies, and no more.</summary>
-    public static bool Fits(IEnumerable<Tally> declared, ImmutableArray<TallyTotal> totals)
-    {
-        if (totals.IsDefault || totals.Any(total => total is null || total.Cells.IsDefault))
-            return false;
-        if (!totals.All(total => total.Cells.All(double.IsFinite)))
-            return false;
-
-        var expected = declared.Select(tally => (tally.Name, tally.Cells));
-        return expected.SequenceEqual(totals.Select(total => (total.Name, total.Cells.Length)));
-    }
+    /// <summary>Gets whether each of some totals has cells, and all of these are finite.</summary>
+    public static bool AreNumbers(ImmutableArray<TallyTotal> totals) =>
+        !totals.IsDefault && totals.All(total => total is { Cells.IsDefault: false } && total.Cells.All(double.IsFinite));
 
     /// <summary>Lists the files that a hospital sends in the rounds of the tally.</summary>
     public IEnumerable<Release> ListReleases(MaskedLayout layout) =>
         [new Release(RoundKind.Tally, Rounds, layout.LengthOf(RoundKind.Tally), Protection)];
 
-    /// <summary>Counts the patients of the rarest outcome that a group needs for its figure.</summary>
-    public virtual int CountNeeded(PatientGroup group) => Model.Reporting.MinimumCell + NoiseMargin;
-
-    /// <summary>Counts the held-out patients that a hospital needs to enter the totals. Very few need two other hospitals.</summary>
-    public virtual int CountNeededAtHospital(int hospitals) =>
-        hospitals < SecureAggregationSpec.UsualMinSites ? Model.Reporting.MinimumCell : 0;
-
-    /// <summary>Reads the figures of a group from its totals.</summary>
-    public abstract TalliedFigures ReadFigures(StudyTally tally, PatientGroup group);
-
     /// <summary>Gets the factor on <see cref="Tally.Noise"/> with which each hospital of a masked sum adds its part.</summary>
-    public virtual double GetNoiseFactor(int hospitals, PatientGroup group = PatientGroup.Development)
+    public double GetNoiseFactor(int hospitals, PatientGroup group = PatientGroup.Development)
     {
-        // Half of the hospitals, rounded up, reach the declared variance together.
-        var half = (hospitals + 1) / 2;
-        return 1 / Math.Sqrt(half);
+        // Half of the hospitals, rounded up, reach the declared variance together. A guarantee counts those that the protocol names.
+        var named = Model.Plan.Groups.FindGuarantee(group) is null ? hospitals : Model.Plan.Groups.ListSites(group).Length;
+        return 1 / Math.Sqrt(NoiseShares.CountHonest(named, hospitals));
     }
+
+    /// <summary>Finds the private sums of a group; null if it sends exact totals.</summary>
+    public abstract PrivateTally? FindPrivate(PatientGroup group);
+
+    /// <inheritdoc cref="CalibrationSlope.ReadRescaling"/>
+    public Rescaling? ReadRescaling(TallyTotals training) => Rescales ? Slope!.ReadRescaling(training) : null;
+
+    /// <summary>
+    /// Reads the <see cref="ClinicalMirror"/> of the released model from the training patients' totals; null without one.
+    /// </summary>
+    public ImmutableArray<double>? ReadMirror(TallyTotals training) =>
+        SlideGain?.Mirror.ReadCoefficients(training, ReadRescaling(training)?.Factor ?? 1);
 
     public IEnumerable<Tally> OfRound(int round) => All.Where(tally => tally.Round == round);
 
@@ -135,45 +109,22 @@ internal abstract class TallyPlan
         var earlierHash = Convert.ToHexString(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(earlier)));
         var hospitals = attempt.Members?.Count(Model.Plan.Groups.ListSites(group).Contains) ?? attempt.Sites;
         var noise = new NoiseSource(draws, GetNoiseFactor(hospitals, group), $"{subject}:{earlierHash}");
-
-        // A new attempt repeats the totals of the training patients with other noise. That must not renew the noise of held-out ones.
-        if (HiddenOutcomes.Find(Model, group) is not null)
-            noise = noise with { Draws = draws.ForAllAttempts(hospitals), Subject = Model.Strategies[0].Name };
-
         var ofGroup = new TallyTotals(earlier).Below(HeldOutTallies.PrefixOf(group));
-        var isExact = ofGroup.IsExact;
-        if (isExact)
-            ExactVote.RequireOwnConsent(attempt.Exact, group, patients);
+        if (ExactVote.HasPassed(ofGroup))
+            ExactVote.RequireOwnConsent(attempt.Exact, group, patients, ofGroup);
 
         var file = new List<float>();
         foreach (var tally in All)
         {
-            var isDue = tally.Round == round && tally.Group == group && tally.IsSent(isExact, attempt.Exact is { IsPrimary: true });
-            if (!isDue)
+            if (tally.Round != round || tally.Group != group || !IsSent(tally, ofGroup, attempt.Exact is { IsPrimary: true }))
                 file.AddRange(new float[tally.Cells]);
-            else if (tally.IsVote)
+            else if (tally.Name == HeldOutTallies.PrefixOf(group) + ExactVote.Name)
                 file.AddRange(ExactVote.Cast(attempt.Exact, group, patients, Model.Reporting.MinimumCell));
             else
-                file.AddRange(SumWithNoise(tally with { Noise = tally.GetNoise(ofGroup) }, patients, earlier, noise));
+                file.AddRange(SumWithNoise(tally.WithNoise(GetNoise(tally, ofGroup)), patients, earlier, noise));
         }
 
         return [.. file];
-    }
-
-    /// <summary>Reads the figure that chooses the primary model. It needs only the rounds before <see cref="PrimaryRound"/>.</summary>
-    public double? ReadChoiceFigure(StudyTally tally) => ReadFigures(tally, Model.Plan.Groups.Main).Overall?.Value;
-
-    /// <summary>Leaves out the totals that no hospital has filled in.</summary>
-    public ImmutableArray<TallyTotal> SelectSent(ImmutableArray<TallyTotal> totals)
-    {
-        var unsent = new HashSet<string>();
-        foreach (var tallies in All.GroupBy(tally => tally.Group))
-        {
-            var ofGroup = new TallyTotals(totals).Below(HeldOutTallies.PrefixOf(tallies.Key));
-            unsent.UnionWith(tallies.Where(tally => !tally.IsSent(ofGroup.IsExact, ofGroup.HasExactOutcomes)).Select(tally => tally.Name));
-        }
-
-        return totals.RemoveAll(total => unsent.Contains(total.Name));
     }
 
     /// <summary>Reads the sum of all hospitals' files of a round.</summary>
@@ -193,6 +144,17 @@ internal abstract class TallyPlan
 
     /// <summary>Declares the tallies of all groups.</summary>
     protected abstract IEnumerable<Tally> Declare();
+
+    /// <summary>After an objection, a group sends nothing.</summary>
+    private static bool IsSent(Tally tally, TallyTotals ofGroup, bool isPrimary)
+    {
+        if (!ofGroup.Contains(ExactVote.Name))
+            return tally.IsSent(isPrimary);
+        return ExactVote.HasPassed(ofGroup) && tally.IsSent(isPrimary && ExactVote.AllowsTable(ofGroup));
+    }
+
+    private static double GetNoise(Tally tally, TallyTotals ofGroup) =>
+        ExactVote.HasSmallHospitals(ofGroup) ? tally.SmallHospitalNoise ?? tally.Noise : tally.Noise;
 
     /// <summary>Rounds the cells. Adding 0 turns a negative zero, which JSON would write with its sign, into 0.</summary>
     private static TallyTotal ToTotal(Tally tally, IEnumerable<double> cells) =>

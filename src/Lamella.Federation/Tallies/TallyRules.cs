@@ -17,13 +17,6 @@ internal static class TallyRules
     /// <summary>Gets the fewest hospitals whose patients can hide each other in masked totals.</summary>
     public static int GetMinContributors(StudyProtocol study) => Math.Min(study.Plan.Sum.MinSites, SecureAggregationSpec.UsualMinSites);
 
-    /// <summary>Gets whether a run has all rounds of a tally.</summary>
-    public static bool HasEnded(StudyState study, RunState run)
-    {
-        var rounds = run.Masks?.TallyRounds ?? 0;
-        return rounds > 0 && rounds == study.Plan[run.Run.Strategy].Tally!.Rounds;
-    }
-
     /// <summary>Gets whether a run's tally waits for the model on clinical variables, with which it compares.</summary>
     public static bool AwaitsBaseline(FederationState state, RunId run)
     {

@@ -20,7 +20,7 @@ internal sealed class TiedTimes(double typical)
 
     /// <summary>Gets the counter of a model; null unless it predicts survival.</summary>
     public static TiedTimes? Of(StudyProtocol model) =>
-        model is { Task: SurvivalTask, Analyses.CountsTies: true } ? new TiedTimes(TallyPlan.ScaleOf(model).Typical!.Value) : null;
+        model is { Task: SurvivalTask, Analyses.IsOfSecondVersion: false } ? new TiedTimes(TallyPlan.ScaleOf(model).Typical!.Value) : null;
 
     /// <summary>Reads the patients at each frequent time, by its cell of the histogram.</summary>
     public static Dictionary<int, TiedPatientCounts> Read(TallyTotals totals)

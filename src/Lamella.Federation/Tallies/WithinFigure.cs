@@ -18,24 +18,21 @@ internal sealed class WithinFigure(string name, string words, Func<TalliedPatien
     /// <summary>Gets the largest possible figure, which noise may exceed.</summary>
     public double MaxValue { get; init; } = 1;
 
-    /// <summary>Gets whether it keeps its noise beside exact totals.</summary>
+    /// <summary>Gets whether it has the noise of a regression, and not that of a headline.</summary>
     public bool KeepsNoise { get; init; }
-
-    public OutcomeSum Kind { get; init; } = OutcomeSum.Figure;
 
     public IEnumerable<Tally> Declare()
     {
-        var parts = Tally.OfSums(name, round: 1, cells: 2, $"a share in {words}, and in its weight", SumParts);
-        yield return Sharpen(parts, Tally.FineNoise).Serving(Kind);
+        yield return Sharpen(Tally.OfSums(name, round: 1, cells: 2, $"a share in {words}, and in its weight", SumParts), Tally.FineNoise);
         if (HasSizes)
         {
-            var patients = Tally.OfCounts(patientsName, round: 1, cells: 1, "1 if the hospital has such a figure", CountPatients);
-            yield return patients with { ExactNoise = 0, IsByHospital = true };
-            yield return new Tally(hospitalsName, Round: 1, Cells: 1, Noise: 0, Words: "", CountHospital);
+            var patients = Tally.OfExactCounts(patientsName, round: 1, cells: 1, "1 if the hospital has such a figure", CountPatients);
+            yield return patients with { SmallHospitalNoise = Tally.CountNoise };
+            yield return Tally.OfExactCounts(hospitalsName, round: 1, cells: 1, words: "", CountHospital);
         }
 
-        var squares = Tally.OfSums(squaresName, round: 2, cells: 1, "the square of that share", SumSquaredInfluences);
-        yield return Sharpen(squares, Tally.SlightNoise).Serving(OutcomeSum.Squares);
+        yield return Sharpen(Tally.OfSums(squaresName, round: 2, cells: 1, "the square of that share", SumSquaredInfluences),
+            Tally.SlightNoise);
     }
 
     /// <summary>Reads the figure; null if it would be mostly noise.</summary>
@@ -46,15 +43,12 @@ internal sealed class WithinFigure(string name, string words, Func<TalliedPatien
         if (weight <= Tally.MinSignal * totals.SumNoise)
             return null;
 
-        var isNoisy = KeepsNoise || !totals.IsExactByHospital;
-        var noise = totals.GetNoise(Kind, isNoisy ? totals.SumNoise : totals.FineNoise);
-        var squaresNoise = totals.GetNoise(OutcomeSum.Squares, isNoisy ? totals.SumNoise : totals.SlightNoise);
+        var isNoisy = KeepsNoise || ExactVote.HasSmallHospitals(totals);
+        var noise = totals.GetNoise(name, isNoisy ? Tally.SumNoise : Tally.FineNoise);
+        var squaresNoise = totals.GetNoise(squaresName, isNoisy ? Tally.SumNoise : Tally.SlightNoise);
         var value = Math.Min(MaxValue, numerator / weight);
         var inverseSquaredWeight = 1 / (weight * weight);
-
-        // Among held-out patients, the noise on the squares is a good part of them. An interval must allow for their being too low.
-        var allowance = totals.Hidden is null ? 0 : squaresNoise / 2;
-        var samplingVariance = inverseSquaredWeight * Math.Max(totals[squaresName][0] + allowance, squaresNoise);
+        var samplingVariance = inverseSquaredWeight * Math.Max(totals[squaresName][0], squaresNoise);
 
         // Delta method: noise of variance s^2 on both A and B gives A / B the variance s^2 (1 + (A / B)^2) / B^2.
         var noiseVariance = inverseSquaredWeight * noise * noise * (1 + (value * value));
@@ -77,7 +71,7 @@ internal sealed class WithinFigure(string name, string words, Func<TalliedPatien
         return new PartEstimate(figure, hospitals, patients);
     }
 
-    private Tally Sharpen(Tally tally, double noise) => KeepsNoise ? tally : tally with { ExactNoise = noise, IsByHospital = true };
+    private Tally Sharpen(Tally tally, double noise) => KeepsNoise ? tally : tally with { Noise = noise, SmallHospitalNoise = tally.Noise };
 
     private double[] SumParts(TalliedPatients patients, TallyTotals earlier)
     {

@@ -31,7 +31,7 @@ internal static class Disclosure
     internal static string DescribeHeldOut(StudyProtocol protocol, PatientGroup group)
     {
         var totals = group == PatientGroup.TestSet ? "the totals of the test set" : "the totals of the external validation";
-        var noise = NameNoise(protocol);
+        var noise = NameNoise(protocol, group);
         return protocol.Plan.Groups.ListSites(group).Length switch
         {
             1 => $"{totals} come from one hospital, so all members can read them, with {noise}",
@@ -40,12 +40,22 @@ internal static class Disclosure
         };
     }
 
-    /// <summary>Names the noise on a study's totals.</summary>
-    internal static string NameNoise(StudyProtocol protocol) =>
-        protocol.Plan.Recipe.PermitsExactTotals ? "noise (or exact counts, if all hospitals agree)" : "noise";
+    /// <summary>Names the noise on a group's totals.</summary>
+    internal static string NameNoise(StudyProtocol protocol, PatientGroup group = PatientGroup.Development) =>
+        protocol.Plan.Groups.FindGuarantee(group) is null ? "exact counts" : "noise";
 
     /// <summary>Describes what the differential privacy of a study promises, and what it leaves out.</summary>
     public static string DescribeGuarantee(StudyProtocol protocol) => protocol.Plan.Recipe.DescribeGuarantee();
+
+    /// <summary>Describes what the guarantee of the hospitals that only test promises.</summary>
+    internal static string DescribeGuaranteeOfTesters(PrivacySpec privacy)
+    {
+        var cost = privacy.GetCost();
+        return $"Whoever holds patients' data can recognise at most {100 * PrivacyAccountant.GetMembersFound(cost):0} % of the external "
+            + $"patients, at {100 * PrivacyAccountant.FalseAlarms:0} % false alarms, if half of the external hospitals are real and "
+            + "honest. "
+            + $"{DescribeEpsilon(cost)} It covers all their figures and counts, whichever model they test.";
+    }
 
     /// <summary>Says what a guarantee leaves to learn about a patient who is known to take part.</summary>
     internal static string DescribeOutcomes(double cost)

@@ -39,7 +39,7 @@ internal static class MaskRequirements
             "The sums over so few patients of one hospital reveal too much.", $"{RareCodes.MinCommon} or more")),
         (p.MainSites.Length > FixedPoint.MaxSites,
             new("sites", "The masks cannot sum so many.", $"at most {FixedPoint.MaxSites} training sites")),
-        (p.Analyses?.Version is not (AnalysesSpec.OldestVersion or AnalysesSpec.NewestVersion),
+        (p.Analyses?.Version is not (>= AnalysesSpec.OldestVersion and <= AnalysesSpec.NewestVersion),
             new("analyses.version", $"Version {p.Analyses?.Version} is unknown.", $"{AnalysesSpec.NewestVersion}")),
     ];
 

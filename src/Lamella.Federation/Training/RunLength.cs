@@ -33,11 +33,19 @@ internal static class RunLength
 
     /// <summary>Gets the round that follows between two rounds; null if the run is complete.</summary>
     /// <param name="rounds">The planned training rounds; the rounds of the tally have the numbers after them.</param>
-    internal static int? GetNextRound(StudyProtocol protocol, RunState run, int rounds) =>
-        run.Round < rounds && !IsStopped(protocol, run) ? run.Round + 1
-        : protocol.Plan[run.Run.Strategy].IsTallied(run.Run) && run.Masks!.TallyRounds < protocol.Plan[run.Run.Strategy].Tally!.Rounds
-            ? rounds + 1 + run.Masks.TallyRounds
-        : null;
+    internal static int? GetNextRound(StudyProtocol protocol, RunState run, int rounds)
+    {
+        if (run.Round < rounds && !IsStopped(protocol, run))
+            return run.Round + 1;
+
+        var method = protocol.Plan[run.Run.Strategy];
+        if (!method.IsTallied(run.Run))
+            return null;
+
+        // Only the ledger says how many rounds retired totals had.
+        var isPending = protocol.HasRetiredTotals || run.Masks!.TallyRounds < method.Tally!.Rounds;
+        return isPending ? rounds + 1 + run.Masks!.TallyRounds : null;
+    }
 
     /// <summary>Gets the model with which training ends: with early stopping, that of a network's best round.</summary>
     internal static string GetFinalModel(StudyProtocol protocol, RunState run) =>

@@ -44,6 +44,12 @@ internal sealed class TrainingPlan
     /// <summary>Gets the methods that trial attacks try. Differential privacy bounds every attack on the others.</summary>
     public IEnumerable<TrainingMethod> AttackedMethods => Methods.Where(m => m.Protection != Protection.DifferentialPrivacy);
 
+    /// <summary>Gets how a hospital with the guarantee charges its privacy budget; null if none has it.</summary>
+    public ShareTariff? Tariff => (Study.Privacy ?? Study.ExternalPrivacy) is { } privacy ? new ShareTariff(this, privacy) : null;
+
+    /// <summary>Gets whether any group of patients sends exact totals.</summary>
+    public bool HasExactTotals => !Groups.Exact.IsEmpty;
+
     public bool HasRegression => Methods.Any(m => m.IsRegression);
 
     public bool HasNetwork => Methods.Any(m => !m.IsRegression);
@@ -89,6 +95,18 @@ internal sealed class TrainingPlan
     public TrainingMethod this[string strategy] => Methods.First(m => m.Name == strategy);
 
     public static TrainingPlan Of(StudyProtocol study) => Compiled.GetValue(study, protocol => new TrainingPlan(protocol));
+
+    /// <summary>Finds the differential privacy of all patients of a hospital; null for none.</summary>
+    public PrivacySpec? FindGuarantee(SiteId site)
+    {
+        var isExternal = Study.Sites.Any(spec => spec.Id == site && Recipe.FindHeldOut(spec) == PatientGroup.External);
+        return Groups.FindGuarantee(isExternal ? PatientGroup.External : PatientGroup.Development);
+    }
+
+    /// <summary>
+    /// Gets whether differential privacy covers all that leaves a hospital. No patient there may decide how another is read.
+    /// </summary>
+    public bool HasGuarantee(SiteId site) => FindGuarantee(site) is not null;
 
     /// <summary>Gets whether the exact gradients determine all rows of a hospital: they do if there are as many as patients.</summary>
     public bool ExposesRows(long patients) => ExactGradients >= Math.Max(1, patients);

@@ -49,7 +49,7 @@ internal static class CohortDoubts
                     doubts.Add(OfOneHospital(variable, map, joined, patients, values, isTime: variable.Name == time));
             }
 
-            if (CovariateEncoder.FillsGaps(protocol) && protocol.Inputs.Clinical.Contains(variable.Name))
+            if (CovariateEncoder.FillsGaps(protocol, joined.IsolatesPatients) && protocol.Inputs.Clinical.Contains(variable.Name))
                 doubts.Add(cells.FindGaps(values));
         }
 

@@ -25,14 +25,14 @@ internal static class CohortReader
         var problems = new CohortProblems(site);
         var notes = new List<string>();
         MapValidator.Check(protocol, map, problems);
-        var isolatesPatients = protocol.Plan.Recipe.IsolatesPatients;
+        var isolatesPatients = protocol.Plan.HasGuarantee(site);
         var joined = new JoinedTables(folder, map, problems, notes, isolatesPatients);                 // (1)
         var uncounted = ListWithOtherIds(protocol, site, map with { Without = known.Withdrawn }, folder);
         var candidates = new Candidates(joined);
         candidates.Exclude(Exclusion.Withdrawn, uncounted.Contains);
         candidates.Exclude(Exclusion.NoMember, id => !known.IsCandidate(id));
         if (known.Earlier is { } earlier)
-            UpdateCandidates.Select(protocol, candidates, earlier, () => ListEligible(protocol, site, map, folder), notes);
+            UpdateCandidates.Select(protocol, site, candidates, earlier, () => ListEligible(protocol, site, map, folder), notes);
         var selected = new SelectedPatients(protocol, map, folder, joined, candidates, problems, notes, known); // (2)
         if (isolatesPatients)
         {
@@ -85,7 +85,9 @@ internal static class CohortReader
         var split = placed.Count;
         var folds = external ? 0 : FoldFits.FoldsOf(protocol);
         var trainedUnderAnySeed = protocol.Split.IsSameForAllSeeds ? train : [.. patients];
-        var summed = protocol.Plan.Recipe.SelectBooked(trainedUnderAnySeed, [.. patients], heldOut);
+
+        // The report spends the privacy budget of those who only test, too.
+        var summed = isolatesPatients ? [.. patients, .. heldOut] : trainedUnderAnySeed;
         train = Limit(train, map.Limit, site, draws, seed, notes);                                                  // (4)
         (string Reason, int Patients)[] excluded = [
             .. selected.Excluded,
@@ -171,7 +173,7 @@ internal static class CohortReader
         if (map.Without.IsEmpty || protocol.Stain is null)
             return map.Without.ToHashSet(ComposedText.Comparer);
 
-        var firstIds = ReadEligible(protocol, site, map with { Without = [] }, folder, protocol.Plan.Recipe.IsolatesPatients).FirstIds;
+        var firstIds = ReadEligible(protocol, site, map with { Without = [] }, folder, protocol.Plan.HasGuarantee(site)).FirstIds;
         var withdrawn = Withdrawals.List(map, firstIds);
         withdrawn.UnionWith([.. firstIds.Keys.Where(id => withdrawn.Contains(firstIds[id]))]);
         return withdrawn;

@@ -27,7 +27,7 @@ internal sealed class CovariateEncoder
     /// Gets whether a study fills gaps from a hospital's patients. A finished model is tested as others will use it, so nothing is learned
     /// from its test patients. With noise, no patient's value may fill the gap of another.
     /// </summary>
-    public static bool FillsGaps(StudyProtocol protocol) => !protocol.IsEvaluation && protocol.Plan.Guarantee is null;
+    public static bool FillsGaps(StudyProtocol protocol, bool isolatesPatients) => !protocol.IsEvaluation && !isolatesPatients;
 
     /// <summary>Creates an encoder with the replacement values of a site's cohort.</summary>
     public static CovariateEncoder Fit(StudyProtocol protocol, Cohort cohort)

@@ -4,7 +4,7 @@ namespace Lamella.Pathology;
 internal static class UpdateCandidates
 {
     /// <param name="listEligible">Lists the patients whom the study would take.</param>
-    public static void Select(StudyProtocol protocol, Candidates candidates, EarlierPatients earlier,
+    public static void Select(StudyProtocol protocol, SiteId site, Candidates candidates, EarlierPatients earlier,
         Func<IEnumerable<string>> listEligible, List<string> notes)
     {
         if (earlier.Recorded is null)
@@ -17,7 +17,7 @@ internal static class UpdateCandidates
         }
 
         // Differential privacy covers the difference between two studies, but only if no patient decides whether others take part.
-        if (protocol.Plan.Recipe.IsolatesPatients)
+        if (protocol.Plan.HasGuarantee(site))
             return;
 
         var added = listEligible().Intersect(candidates.Ids).Where(patient => !earlier.Contains(patient)).ToHashSet();

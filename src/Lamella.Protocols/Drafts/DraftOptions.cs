@@ -62,6 +62,11 @@ internal sealed record DraftOptions
     /// <summary>Gets the epsilon of a guarantee, which allows one model only; null for masked sums with all models.</summary>
     internal double? Epsilon { get; init; }
 
+    /// <summary>
+    /// Gets the epsilon of the hospitals that only test, in a study without <see cref="Epsilon"/>; null for exact totals.
+    /// </summary>
+    internal double? ExternalEpsilon { get; init; }
+
     /// <summary>Gets how bags with that contract are extracted; null if it is unknown.</summary>
     internal StudyExtraction? Extraction { get; init; }
 

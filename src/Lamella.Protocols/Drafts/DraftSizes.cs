@@ -20,6 +20,7 @@ internal sealed class DraftSizes
     public DraftSizes(DraftBasis basis, DraftOptions options)
     {
         this.basis = basis;
+        ExternalEpsilon = options.ExternalEpsilon;
         var builder = new DraftBuilder(basis, options);
         external = FindExternal([.. basis.Hospitals.Where(hospital => hospital.All > 0)], options.External);
         candidates = [.. basis.Hospitals.Except(external).Where(hospital => hospital.ForTraining > 0)];
@@ -56,6 +57,9 @@ internal sealed class DraftSizes
         Protocol = study with { Split = WithExternal(study.Split), Quorum = new QuorumSpec { Sites = quorum } };
         Notes = [.. DescribeMarks(), .. DescribeSizes()];
     }
+
+    /// <inheritdoc cref="DraftOptions.ExternalEpsilon"/>
+    public double? ExternalEpsilon { get; }
 
     public StudyProtocol Protocol { get; }
 

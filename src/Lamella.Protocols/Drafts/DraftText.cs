@@ -130,7 +130,6 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
         string?[] lines =
         [
             $"  version: {analyses.Version}",
-            analyses.Exact is true ? "  exact: true   # counts have no noise if all hospitals allow it" : null,
             DescribeOutliers(analyses),
             DescribeCorrections(analyses),
             .. AnalysesLines.Write(analyses),
@@ -170,11 +169,26 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
             + "   # regressions also get perturbation: secret weights and a little noise";
         foreach (var line in Analyses(study.Analyses!).Concat(Quorum()))
             yield return line;
-        yield return $"# The study has no differential privacy. {PrivacyLimits.AgreementNeeded}";
+        foreach (var line in DescribeTesters())
+            yield return line;
         yield return $"# privacy: {{epsilon: {PrivacySpec.UsualEpsilon}}}   # differential privacy: one regression and its "
             + "accuracy then replace the models, folds and analyses above";
         yield return $"reporting: {{minimumCell: {study.Reporting.MinimumCell}, verdict: {{margin: {study.Reporting.Verdict!.Margin}}}}}   "
             + "# margin: a difference that does not matter";
+    }
+
+    private string[] DescribeTesters()
+    {
+        if (!study.Plan.Groups.HeldOut.Contains(PatientGroup.External))
+            return [$"# The study has no differential privacy. {PrivacyLimits.AgreementNeeded}"];
+
+        var epsilon = sizes.ExternalEpsilon ?? PrivacySpec.UsualEpsilon;
+        var forecast =
+            TesterForecast.Describe(study.ForModel(study.Strategies[0].Name) with { ExternalPrivacy = new() { Epsilon = epsilon } });
+        var key = $"externalPrivacy: {{epsilon: {epsilon}}}   # {forecast}";
+        return sizes.ExternalEpsilon is null
+            ? [$"# The study has no differential privacy. {PrivacyLimits.AgreementNeeded}", $"# {key}"]
+            : [$"# The training has no differential privacy. {PrivacyLimits.AgreementNeeded}", key];
     }
 
     /// <summary>The remarks and lines in which the drafts of the two recipes differ.</summary>

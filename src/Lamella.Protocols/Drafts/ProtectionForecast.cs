@@ -24,7 +24,6 @@ internal sealed class ProtectionForecast
     private readonly PrivateTraining method;
     private readonly IReadOnlyDictionary<SiteId, ImmutableArray<long>> outcomes;
 
-
     /// <param name="drafted">A draft with either protection, for which <see cref="GuaranteeSettings.Suits"/> holds.</param>
     /// <param name="outcomes">Each hospital's patients, in the order of <see cref="StudyQuestion.Outcomes"/>; without a test set.
     /// Empty if they are unknown.</param>
@@ -75,7 +74,7 @@ internal sealed class ProtectionForecast
     /// <summary>Gets the patients of the rarest outcome that the training hospitals need for a figure with little noise.</summary>
     private int Needed => method.IsNetwork
         ? (int)(HeldOutDetails.MinEvents / (SecretShare > 0 ? SecretShare : 1))
-        : method.Report.CountNeeded(PatientGroup.Development);
+        : GetSums(PatientGroup.Development).CountNeeded();
 
     private string MetricName => study.Task switch
     {
@@ -134,8 +133,9 @@ internal sealed class ProtectionForecast
     private string DescribeGiven()
     {
         var model = method.IsNetwork ? "One attention network with heatmaps" : "One regression";
-        var details = method.Report.Details is null ? "" : " Held-out patients give coarse curves and the calibration.";
-        var lacking = method.Report.Details is null ? "curves, ratios" : "ratios";
+        var hasDetails = PrivateReports.HasDetails(method.Model);
+        var details = hasDetails ? " Held-out patients give coarse curves and the calibration." : "";
+        var lacking = hasDetails ? "ratios" : "curves, ratios";
         return $"{model}, and its accuracy with an interval.{details} No {lacking}, subgroups or figures of single hospitals.";
     }
 
@@ -205,7 +205,9 @@ internal sealed class ProtectionForecast
         : Forecast(PatientGroup.External, study.Plan.Groups.ListSites(PatientGroup.External));
 
     private Estimate Forecast(PatientGroup group, IEnumerable<SiteId> sites, double share = 1) =>
-        method.Report.Forecast(group, [.. CountOutcomes(sites).Select(count => Math.Max(1, share * count))]);
+        GetSums(group).Forecast([.. CountOutcomes(sites).Select(count => Math.Max(1, share * count))]);
+
+    private PrivateTally GetSums(PatientGroup group) => PrivateReports.OfTraining(method, group);
 
     private static double GetMargin(Estimate figure)
     {
@@ -243,7 +245,7 @@ internal sealed class ProtectionForecast
         if (study.Split.ReadsMarks || !study.Plan.Groups.HeldOut.Contains(PatientGroup.External))
             yield break;
         var external = CountRarest(study.Plan.Groups.ListSites(PatientGroup.External));
-        if (external >= method.Report.CountNeeded(PatientGroup.External))
+        if (external >= GetSums(PatientGroup.External).CountNeeded())
             yield break;
         var margin = GetMargin(Forecast(PatientGroup.External, study.Plan.Groups.ListSites(PatientGroup.External)));
         yield return $"The external validation has about {external:N0} {RarestWords}, so its interval will be about \u00b1{margin:0.00}.";

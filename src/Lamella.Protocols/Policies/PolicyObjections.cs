@@ -14,15 +14,14 @@ internal static class PolicyObjections
 
     private const string Smaller = "Choose a smaller head, or lower its width.";
 
-    /// <summary>Gets the objection of a policy that does not allow the totals.</summary>
-    public static Objection NoTotals { get; } = new($"metrics: the study requires {SiteMetrics.Analyses}",
-        $"Every report is written from these totals. Ask the hospital to add {SiteMetrics.Analyses} to the metrics of its policy.");
-
     /// <summary>Gets the objections that follow from the protocol alone.</summary>
-    public static IEnumerable<Objection> OfProtocol(SitePolicy policy, StudyProtocol protocol)
+    /// <param name="site">The hospital whose policy it is; null for one of the study's main hospitals.</param>
+    public static IEnumerable<Objection> OfProtocol(SitePolicy policy, StudyProtocol protocol, SiteId? site = null)
     {
-        if (!policy.Metrics.Contains(SiteMetrics.Analyses))
-            yield return NoTotals;
+        var hospital = site ?? protocol.MainSites.FirstOrDefault();
+        foreach (var metric in SiteMetrics.ListTotals(protocol, hospital).Except(policy.Metrics))
+            yield return new($"metrics: the study requires {metric}",
+                $"Every report is written from these totals. Ask the hospital to add {metric} to the metrics of its policy.");
         foreach (var metric in SiteMetrics.NeededBy(protocol).Where(m => !policy.Metrics.Contains(m)))
             yield return new($"metrics: the study requires {metric}", metric switch
             {
@@ -33,7 +32,7 @@ internal static class PolicyObjections
         if (protocol.Reporting.MinimumCell is var cell && cell < policy.MinCellSize)
             yield return new(CheckMin("smallestCell", "the study may report on groups of", cell, policy.MinCellSize, "patients"),
                 $"Set reporting.minimumCell={policy.MinCellSize}");
-        if (PrivacyLimits.OfEpsilon(policy, protocol) is { } ofEpsilon)
+        if (PrivacyLimits.OfEpsilon(policy, protocol, hospital) is { } ofEpsilon)
             yield return ofEpsilon;
         if (protocol.IsEvaluation)
             yield break;

@@ -20,22 +20,25 @@ internal static class PrivacyLimits
     }
 
     /// <summary>Gets whether the starting policy refuses a study or validation until it records an agreement.</summary>
-    public static bool NeedsAgreement(StudyProtocol protocol) => LacksAgreement(StartingPolicy.Value, protocol);
+    public static bool NeedsAgreement(StudyProtocol protocol) =>
+        protocol.Sites.Any(site => LacksAgreement(StartingPolicy.Value, protocol, site.Id));
 
     /// <summary>Gets whether a study has less differential privacy than a policy demands.</summary>
-    public static bool LacksAgreement(SitePolicy policy, StudyProtocol protocol)
+    public static bool LacksAgreement(SitePolicy policy, StudyProtocol protocol, SiteId site)
     {
-        var epsilon = protocol.Plan.Guarantee?.Epsilon ?? double.PositiveInfinity;
+        var epsilon = protocol.Plan.FindGuarantee(site)?.Epsilon ?? double.PositiveInfinity;
         return epsilon > policy.GetDemandedEpsilon();
     }
 
     /// <summary>Finds the objection to a study's epsilon, or to its lack of one; null for none.</summary>
-    public static Objection? OfEpsilon(SitePolicy policy, StudyProtocol protocol)
+    public static Objection? OfEpsilon(SitePolicy policy, StudyProtocol protocol, SiteId site)
     {
         var demanded = policy.GetDemandedEpsilon();
         var allowed = Math.Min(demanded ?? policy.Budget, policy.Budget);
-        var setting = $"Set 'privacy={{epsilon: {allowed:0.##}}}'";
-        if (protocol.Plan.Guarantee is { } privacy)
+        var isTester = protocol.Privacy is null && protocol.Plan.Groups.HeldOut.Contains(PatientGroup.External)
+            && protocol.Plan.Groups.ListSites(PatientGroup.External).Contains(site);
+        var setting = $"Set '{(isTester ? "externalPrivacy" : "privacy")}={{epsilon: {allowed:0.##}}}'";
+        if (protocol.Plan.FindGuarantee(site) is { } privacy)
         {
             if (privacy.Epsilon <= allowed)
                 return null;
@@ -47,8 +50,8 @@ internal static class PrivacyLimits
             return null;
         const string Reason = "privacy.epsilon: the study has no differential privacy, and privacy.agreement records no agreement";
         const string Agree = "ask the hospitals to record the consortium's agreement";
-        if (protocol.IsEvaluation)
-            return new(Reason, $"Name these hospitals with --external in a study with differential privacy, or {Agree}.");
+        if (isTester)
+            return new(Reason, $"{setting}, or {Agree}.");
         return new(Reason, $"{setting} with a dictionary from general knowledge, or {Agree}.");
     }
 }

@@ -28,6 +28,7 @@ internal static class AnswerDrafter
             External = choices.External ?? [.. found.Usable.Where(h => h.Site.Role == SiteRole.External).Select(h => h.Site.Id.Value)],
             Head = choices.Head ?? "",
             Epsilon = ChooseEpsilon(choices),
+            ExternalEpsilon = choices.Agreement ? choices.Epsilon : null,
             BagDimension = found.Slides?.Dimension ?? 0,
             BagContract = found.Slides?.Contract,
             Extraction = question.Extraction ?? RecogniseBuiltIn(found.Slides),
@@ -36,6 +37,13 @@ internal static class AnswerDrafter
         });
         var text = new DraftText(basis, sizes).Write();
         var protocol = Read(text);
+        if (choices is { Agreement: true, Epsilon: not null } && protocol.ExternalPrivacy is null)
+        {
+            throw new LamellaException(ErrorCodes.UsageWrong,
+                "Under the agreement, epsilon is for hospitals that only test. There are none.",
+                "Leave out --agreement or --epsilon.");
+        }
+
         return new AnsweredDraft(text,
             [.. ListLeftOut(asked, found, choices), .. WarnOfOpenCodes(question), .. WarnOfEncoder(question, found),
                 .. DescribeAnalyses(question, protocol, choices), .. sizes.Notes.Union(DraftSizes.ListObjections(protocol))]);
@@ -67,9 +75,6 @@ internal static class AnswerDrafter
     /// <returns>Null under the agreement.</returns>
     private static double? ChooseEpsilon(DraftChoices choices)
     {
-        if (choices is { Agreement: true, Epsilon: not null })
-            throw new LamellaException(ErrorCodes.UsageWrong, "A study under the agreement has no epsilon.",
-                "Leave out --agreement or --epsilon.");
         if (choices.Agreement)
             return null;
         if (choices.Head is not (null or "" or "linear") || choices.AdjustFor is [_, ..])

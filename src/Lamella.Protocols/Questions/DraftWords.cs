@@ -35,6 +35,8 @@ internal static class DraftWords
         if (study.Privacy is { } privacy)
             return $"The study has differential privacy with epsilon {privacy.Epsilon}.";
         var risk = study.Inputs.Bags is null ? "" : ", so whoever holds a patient's slide can usually read the outcome from the sums";
+        if (study.ExternalPrivacy is not null)
+            return $"The training has no differential privacy{risk}. {PrivacyLimits.AgreementNeeded} {TesterForecast.Describe(study)}";
         return $"The study has no differential privacy{risk}. {PrivacyLimits.AgreementNeeded}";
     }
 
@@ -82,14 +84,14 @@ internal static class DraftWords
     {
         if (study.Plan.Methods is [PrivateTraining method])
         {
-            if (method.Report.Details is not { } details)
+            if (!PrivateReports.HasDetails(method.Model))
             {
                 var alone = method.Schedule.Clinical is null ? "" : ", and how well the variables do alone";
                 yield return $"How well the model predicts{alone}.";
                 yield break;
             }
 
-            var slides = details.SlideTest is null ? "" : ", and whether the slides add";
+            var slides = method.Schedule.Mirror is null ? "" : ", and whether the slides add";
             yield return $"How well the model predicts. For held-out patients also coarse curves, its calibration{slides}.";
             yield break;
         }

@@ -20,7 +20,7 @@ internal static class DefaultSettings
         study = study with
         {
             SecureAggregation = study.SecureAggregation ?? new SecureAggregationSpec(),
-            Analyses = analyses with { Version = AnalysesSpec.NewestVersion, Exact = analyses.Exact ?? true },
+            Analyses = analyses with { Version = AnalysesSpec.NewestVersion, Exact = null },
             Strategies = [.. study.Strategies.Select(AddBlend)],
             Stain = study.Stain ?? ChooseStain(study),
         };

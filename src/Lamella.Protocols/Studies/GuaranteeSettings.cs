@@ -43,6 +43,7 @@ internal static class GuaranteeSettings
         {
             Models = null,
             Primary = null,
+            ExternalPrivacy = null,
             Model = head,
             Strategies = [isNetwork ? new FedAvgSpec { Name = NetworkRecipe.Name } : new LbfgsSpec { Name = "regression" }],
             Training = ChooseTraining(study.Training, head),

@@ -42,6 +42,9 @@ internal static class StudySchema
         new("secureAggregation", RoundSchemas.SecureAggregation, "Settings of the masks, with which only the sum of updates can be read."),
         new("privacy", RoundSchemas.Privacy,
             "Differential privacy, whatever other keys say: one private regression replaces all models and analyses. Default: none."),
+        new("externalPrivacy", RoundSchemas.Privacy,
+            "Differential privacy for the hospitals that only test, which then need no agreement. They test the primary model, and "
+                + "whether the slides add. Default: they send exact totals."),
         new("analyses", Analyses, "Federated evaluation: figures over all hospitals."),
         new("reporting", ReportingSchema(), "What is reported and what is withheld."),
         RetiredSchema.Key("tune", stored: null, RetiredKeys.Tune.Remedy),
@@ -51,10 +54,9 @@ internal static class StudySchema
 
     internal static GroupSchema Analyses => new(
         new("version", new IntegerSchema(AnalysesSpec.OldestVersion, AnalysesSpec.NewestVersion),
-            "The version of the totals. Every new study gets 3, and a study that has begun with 2 keeps it."),
+            "The version of the totals. Every new study gets 4, and a finished study keeps its own."),
         new("exact", new FlagSchema(),
-            "With true (the default), counts have no noise if all hospitals allow exact totals, and no difference would expose a few "
-                + "patients. It has no effect with privacy, or with a single split."),
+            "Drafts of earlier releases have true, which has no effect. Without differential privacy, counts are always exact."),
         new("countOutliers", new FlagSchema(),
             "With true (the default) and privacy, the hospitals count extreme errors of a predicted number, which widen the interval "
                 + "of R2."),
@@ -85,6 +87,9 @@ internal static class StudySchema
         new("riskCuts", new ListSchema(new NumberSchema(-1e12, 1e12), 1, AnalysesSpec.MaxRiskGroups - 1),
             "In the test of a survival model: the scores at which its further risk groups begin, from its passport. By default, the "
                 + "patients are cut into equal groups again."),
+        new("slideMirror", new ListSchema(new NumberSchema(-1e12, 1e12), 1, 100 * ClinicalMirror.MaxColumns),
+            "In a validation with externalPrivacy: what each clinical column predicts of the model's slide score, from its passport. "
+                + "Without it, the study does not test whether the slides add."),
         new("times", new ListSchema(new NumberSchema(0, 1e12, isMinExclusive: true), 1, AnalysesSpec.MaxTimes),
             "Survival: the rising times at which it is estimated. Default: five round times that fit the dictionary."));
 

@@ -83,6 +83,7 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
     {
         var started = context.Options.Time.GetTimestamp();
         var (status, outcomes) = (RunStatus.Completed, ImmutableArray<RoundOutcome>.Empty);
+        Rescaling? rescaling = null;
         ArmModel model;
         if (strategy is null && protocol.IsEvaluation)
         {
@@ -97,13 +98,14 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
         {
             var finished = await new FederatedArm(context, key, strategy).RunAsync(cancellation);
             model = finished.Model;
+            rescaling = finished.Run.Rescaling;
             status = finished.Run.Status;
             outcomes = [.. finished.Run.Rounds];
         }
 
         using var trainer = context.CreateTrainer(protocol.Training.Optimiser, protocol.Training.Batch);
         float[] Score(IReadOnlyList<Example> examples) => FoldModels.Score(protocol, trainer, model.Weights, examples, cancellation);
-        SavePredictions(key, Score);
+        SavePredictions(key, Score, rescaling);
         leftOut.TestOwnModel(key, Score);
         var sha256 = SaveModel(key, model.Weights);
         if (context.Folder.IsLocal && !protocol.IsPooled && key.Strategy == protocol.Strategies[0].Name)
@@ -157,10 +159,30 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
         return new CentralArm(context, trained, key, draws, [.. sites.Select(s => s.Patients)]);
     }
 
-    private void SavePredictions(ArmKey key, Func<IReadOnlyList<Example>, float[]> scores) => PredictionsCsv.Write(
-        Path.Combine(context.Folder.FullName, PredictionsCsv.FolderName), new PredictionTable(key.Arm, key.Strategy, key.Seed,
-            // Training patients set the risk groups of survival reports, and the scale of an ensemble's members.
-            context.Rows(key, scores, withTraining: protocol.Task is SurvivalTask)), protocol.Task);
+    /// <param name="rescaling">That of a federation's model; a local study fits its own.</param>
+    private void SavePredictions(ArmKey key, Func<IReadOnlyList<Example>, float[]> scores, Rescaling? rescaling)
+    {
+        // Training patients set the risk groups of survival reports, and the scale of an ensemble's members.
+        var rows = context.Rows(key, scores, withTraining: protocol.Task is SurvivalTask);
+        bool IsHeldOut(PredictionRow row) => row.Group == FoldFits.FoldsOf(protocol);
+        if (context.Folder.IsLocal && key.Arm == ArmNames.Federated && protocol.Plan.Methods[0].Tally is { Rescales: true } plan)
+        {
+            var outOfFold = rows.RemoveAll(row => IsHeldOut(row) || row.Split == PredictionTable.Train);
+            rescaling = plan.Slope!.FitRescaling(PredictionTable.Score(outOfFold));
+        }
+
+        if (rescaling is not null)
+            rows = [.. rows.Select(row => IsHeldOut(row) ? Rescale(row) : row)];
+
+        var table = new PredictionTable(key.Arm, key.Strategy, key.Seed, rows);
+        PredictionsCsv.Write(context.Folder.PathOf(PredictionsCsv.FolderName), table, protocol.Task);
+
+        PredictionRow Rescale(PredictionRow row) => row with
+        {
+            Scores = [.. rescaling.Apply(protocol.Task, row.Scores)],
+            SlideScores = [.. rescaling.Apply(protocol.Task, row.SlideScores)],
+        };
+    }
 
     private string SaveModel(ArmKey key, float[] weights)
     {

@@ -36,7 +36,11 @@ internal sealed class LeftOutHospitals(StudyProtocol protocol, StudyData data, O
             var arm = new CentralArm(context, protocol.ForOneComputer(protocol.Strategies[0]), key, ArmNames.Pooled, [.. others]);
             var model = await context.Gate.RunAsync(() => arm.Run(stop), stop);
             using var trainer = context.CreateTrainer(protocol.Training.Optimiser, protocol.Training.Batch);
-            Test(key, Folds[fold], patients => FoldModels.Score(protocol, trainer, model.Weights, patients, stop));
+            var tally = protocol.Plan.Methods[0].Tally!;
+            var outOfFold = TestScores.Predict(protocol, trainer, model.Weights, [.. others.SelectMany(own => own.Test)], stop);
+            var rescaling = tally.Rescales ? tally.Slope!.FitRescaling(outOfFold.Scored) : null;
+            float[] Score(IReadOnlyList<Example> patients) => FoldModels.Score(protocol, trainer, model.Weights, patients, stop);
+            Test(key, Folds[fold], patients => rescaling?.Apply(protocol.Task, Score(patients)) ?? Score(patients));
             context.Progress.OnArmFinished(key.Label);
         });
     }

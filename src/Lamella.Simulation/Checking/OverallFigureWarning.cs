@@ -4,7 +4,7 @@ namespace Lamella.Simulation;
 internal static class OverallFigureWarning
 {
     /// <returns>Null if there are enough patients, or if the study has no totals, so that each hospital has a note of its own.</returns>
-    public static string? Describe(StudyProtocol protocol, IReadOnlyList<SiteCheckResult> sites, bool consent)
+    public static string? Describe(StudyProtocol protocol, IReadOnlyList<SiteCheckResult> sites)
     {
         if (protocol.IsEvaluation)
             return null;
@@ -15,7 +15,7 @@ internal static class OverallFigureWarning
             return "The training hospitals have no test patients, so the report will have no figure over them and no verdict. "
                 + "To test them, draft the study again with 'study new'.";
 
-        if (FigureShortage.Find(protocol, tested, PatientGroup.Development, consent) is not { } shortage)
+        if (FigureShortage.Find(protocol, tested, PatientGroup.Development) is not { } shortage)
             return null;
         var remedy = protocol.Task is MulticlassTask ? "Add patients, or merge classes with 'study new --positive'." : "Add patients.";
         return $"The figure over all patients may be withheld, because the training hospitals test {shortage}. {remedy}";

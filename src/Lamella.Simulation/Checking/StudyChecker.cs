@@ -38,7 +38,6 @@ internal static class StudyChecker
             InventoryFile = inventory is null ? null : RenewInventory(file, protocol, inventory),
             Sites = sites,
             IsLocal = isLocal,
-            AllowsExact = policy is null || SiteMetrics.AllowExactTotals(policy.Metrics),
             SlideNotes = cohorts.Exists(c => !c.Slides.IsEmpty) ? [.. DescribeSlides(protocol, cohorts), .. shared.ListWarnings()] : [],
             Policy = policy is null ? null
                 : PolicyFindings.Of(policy, protocol, sites, isBinding: policyFile is not null || reading.IsDeployed is true),

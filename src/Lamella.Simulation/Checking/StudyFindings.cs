@@ -10,9 +10,6 @@ internal sealed record StudyFindings(ProtocolReading Reading)
     /// <summary>Gets whether hospitals would accept the study; null if it is meant only for simulation.</summary>
     public PolicyFindings? Policy { get; init; }
 
-    /// <summary>Gets whether the hospitals' policy allows exact totals.</summary>
-    internal bool AllowsExact { get; init; }
-
     /// <summary>Gets whether the check is about a <see cref="LocalStudy"/>, from which nothing leaves.</summary>
     internal bool IsLocal { get; init; }
 

@@ -12,7 +12,7 @@ internal sealed class CohortExamples
     {
         Model = TrainedModel.Open(model);
         var start = new StartSpec(Model: "", Scaling: Model.Totals is null ? null : "");
-        Protocol = EvaluationProtocol.Create(Model.Protocol, Model.Protocol.Strategies[0].Name, name.Value, [name.Value], start);
+        Protocol = EvaluationProtocol.Create(Model.Protocol, name.Value, [name.Value], start);
         Hospitals = hospitals.ToImmutableSortedDictionary(own => own.Key, own => Load(own.Value));
 
         var ids = Hospitals.Values.SelectMany(own => own.Test).CountBy(patient => patient.PatientId);

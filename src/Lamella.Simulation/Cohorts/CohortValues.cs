@@ -60,6 +60,7 @@ internal sealed record CohortPart(SiteId Name, CohortValues Values, List<Predict
 {
     public TalliedPatients Describe() => new(PredictionTable.Score(Predictions))
     {
+        Site = Name,
         Clinical = Clinical.Count == 0 ? null : PredictionTable.Score(Clinical).Scores,
         OfSlides = [.. Predictions.SelectMany(row => row.SlideScores)],
         Analysed = Values.Analysed,

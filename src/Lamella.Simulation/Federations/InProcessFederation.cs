@@ -59,7 +59,11 @@ internal sealed class InProcessFederation : IJobRunner, ISiteConnections, IAsync
             GetPendingBlobs = () => incoming,
         });
         foreach (var site in samples.Keys)
-            sites[site] = new InProcessSite(site, this, work, policy is null ? null : SitePolicies.ForSimulation(policy, time), time);
+        {
+            var policies = policy is null ? null : SitePolicies.ForSimulation(policy, site, time);
+            sites[site] = new InProcessSite(site, this, work, policies, time);
+        }
+
         loop = Task.Run(LoopAsync);
         Post(() => Begin(protocol, samples, [.. SiteMetrics.AskedBy(protocol).Where(m => policy?.Metrics.Contains(m) ?? true)]));
     }
@@ -217,9 +221,12 @@ internal sealed class InProcessFederation : IJobRunner, ISiteConnections, IAsync
     {
         if (broken is not null)
             waiting.GetValueOrDefault(run)?.TrySetException(broken);
-        if (coordinator.State.Runs.GetValueOrDefault(run) is { Phase: RunPhase.Ended } ended)
-            waiting.GetValueOrDefault(run)?.TrySetResult(
-                new FinishedRun(ended.Status, ended.Reason, ended.Model, outcomes.GetValueOrDefault(run) ?? [], ended.Masks?.Fits));
+        if (coordinator.State.Runs.GetValueOrDefault(run) is not { Phase: RunPhase.Ended } ended)
+            return;
+
+        var finished = new FinishedRun(ended.Status, ended.Reason, ended.Model, outcomes.GetValueOrDefault(run) ?? [], ended.Masks?.Fits);
+        var rescaling = StudyTally.ReadRescaling(coordinator.State.StudyOf(run), ended);
+        waiting.GetValueOrDefault(run)?.TrySetResult(finished with { Rescaling = rescaling });
     }
 
     private async Task LoopAsync()

@@ -20,11 +20,11 @@ internal static class LocalStudy
         var isOnOneComputer = protocol.Sites is [{ Role: SiteRole.Train }] || protocol.OneComputer is true;
         if (!isOnOneComputer || IsPossible(protocol))
             return null;
-        if (options.Policy is not null || protocol.Plan.Guarantee is not null)
+        if (options.Policy is not null || protocol.Plan.Tariff is not null)
             return null;
 
-        return "This study is protected as between hospitals, so some figures have noise or are withheld. For exact figures on one "
-            + "computer, keep the cross-validation, the analyses and the baselines that 'study new' drafts.";
+        return "This study is protected as between hospitals, so some figures are withheld, and ratios have a little noise. "
+            + "For exact figures on one computer, keep the cross-validation, the analyses and the baselines that 'study new' drafts.";
     }
 
     /// <summary>Takes a model's tally from its predictions.</summary>
@@ -43,14 +43,14 @@ internal static class LocalStudy
         }
 
         var groups = new SortedList<PatientGroup, TalliedPatients>();
-        foreach (var group in model.Plan.Groups.Further.Prepend(model.Plan.Groups.Main))
+        foreach (var group in model.Plan.Groups.All)
         {
             var members = data.Sites.IntersectBy(model.Plan.Groups.ListSites(group), site => site.Site.Id);
             var hospitals = members.Select(site => DescribeHospital(site, group)).ToList();
             groups[group] = TalliedPatients.Pool([.. hospitals.Where(one => one.Scored.Count > 0).DefaultIfEmpty(hospitals[0])]);
         }
 
-        return LocalTally.Take(model, groups);
+        return StudyTally.OfPatients(model, groups.ToImmutableDictionary());
     }
 
     /// <summary>Gets one group of a site's patients as the tallies read them, in the order of their ids.</summary>

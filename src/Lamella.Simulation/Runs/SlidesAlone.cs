@@ -79,7 +79,7 @@ internal sealed class SlidesAlone(OutputFolder folder)
             if (PatientMetric.Measure(model.Task, PredictionTable.Score([.. rows])) is not { } measured)
                 continue;
 
-            var interval = (measured with { VarianceFactor = TalliedFigures.GetVarianceFactor(model, group) }).GetMetricInterval();
+            var interval = (measured with { VarianceFactor = Estimate.GetVarianceFactor(model, group) }).GetMetricInterval();
             figures.Add(new ArmFigure(new ArmId(ArmKind.SlidesAlone), PatientScope.Of(group))
             {
                 Value = measured.Value,

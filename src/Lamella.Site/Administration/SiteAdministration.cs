@@ -44,15 +44,11 @@ internal sealed class SiteAdministration(
     {
         var view = await site.RunAsync(agent => agent.View);
         var study = view.Studies[hash];
-        if (!study.Plan.Recipe.PermitsExactTotals || !view.StatusOf(study).IsOpen())
+        if (study.Plan.HasGuarantee(id) || !view.StatusOf(study).IsOpen())
             return null;
 
-        var partners = ExactRules.ListGroups(study.Protocol, id).SelectMany(group => study.Plan.Groups.ListSites(group)).Distinct();
-        var signed = partners.Select(partner => study.ApprovalOf(partner, view.Time)).OfType<StudyApproved>();
-        var dissenting = signed.Where(approval => !SiteMetrics.AllowExactTotals(approval.Metrics)).Select(approval => approval.Site);
         var earlier = await cohorts.CreateGuard(view, study, id, new CohortStore(folder).Require(cohort), cancellation).ForecastAsync();
-        var isSmall = patients < study.Protocol.Reporting.MinimumCell;
-        return new TotalsForecast(SiteMetrics.AllowExactTotals(policies.Read().Metrics), [.. dissenting], isSmall, earlier);
+        return new TotalsForecast(IsSmall: patients < study.Protocol.Reporting.MinimumCell, earlier);
     }
 
     /// <summary>Gets the approval that waits for a second person; null for none.</summary>
@@ -89,7 +85,7 @@ internal sealed class SiteAdministration(
         var against = policies.GetBlockingReason(study) ?? PolicyLimits
             .OfHospital(policies.Read(), study.Protocol, id, found.MinTrained ?? patients, found.Leak?.Rebuilt)
             .Concat(PolicyLimits.OfAudit(policies.Read(), found.Membership)).FirstOrDefault()?.Reason;
-        long? reported = code.Length == 0 && policies.Read().SharesPatientCounts && !study.Plan.RoundsCounts
+        long? reported = code.Length == 0 && policies.Read().SharesPatientCounts && !study.Plan.HasGuarantee(id)
             && policies.GetBlockingReason(study) is null ? patients : null;
         if (request.ReportsResult && StudyCheck.MayLeave(code))
         {

@@ -138,7 +138,7 @@ internal sealed class CohortService(SiteFolder folder, IExecutor executor)
     internal Task<CohortDescription> ReviewAsync(SiteCohort cohort, StudyState study, StudyUse running, CancellationToken cancellation)
     {
         // Under differential privacy the sizes of the sets, and their noise, depend on the site's secret.
-        var secret = study.Plan.Guarantee is null ? null : running.Secret;
+        var secret = study.Plan.Tariff is null ? null : running.Secret;
         return descriptions.GetAsync(cohort, nameKey: null, running with { Secret = secret, TriesLeak = true }, running, cancellation);
     }
 
@@ -161,7 +161,6 @@ internal sealed class CohortService(SiteFolder folder, IExecutor executor)
             Map = cohort.ToMap(),
             MapFile = cohort.MapFile,
             Trained = trained,
-            AllowsExact = SiteMetrics.AllowExactTotals(new PolicyFile(folder.Policy).ReadLastValid()?.Metrics ?? []),
         };
         var found = await Questions.AskAsync(job,
             result => result.Check is { } check && WorkerResultValidator.IsValid(check) ? check : null, null, cancellation);

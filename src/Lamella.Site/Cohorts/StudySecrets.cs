@@ -32,7 +32,7 @@ internal sealed class StudySecrets(SiteFolder folder)
     internal byte[]? Of(StudyState study)
     {
         var secret = Of(study.Study);
-        if (secret is null && study.Plan.Guarantee is not null)
+        if (secret is null && study.Plan.Tariff is not null)
             throw new LamellaException(ErrorCodes.FileMissing,
                 $"The secret from which study {study.Protocol.Study} draws its noise is missing.",
                 $"Restore '{FileOf(folder.Studies, study.Study)}' from a backup, or revoke the study's approval.");

@@ -66,7 +66,7 @@ internal sealed class PolicyCheck(string path, string? coordinator) : IDoctorChe
 
         yield return $"Note: new sites also allow {MissingMetrics.Describe(missing)}.";
         if (missing.Contains(SiteMetrics.ExactTotals))
-            yield return $"Without '{SiteMetrics.ExactTotals}' here, all hospitals of a study add noise to their counts.";
+            yield return $"Without '{SiteMetrics.ExactTotals}' here, this hospital can approve only studies with differential privacy.";
         yield return $"If the data steward agrees, add to the policy's metrics: {string.Join(", ", missing)}";
     }
 }

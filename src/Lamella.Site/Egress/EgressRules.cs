@@ -27,7 +27,8 @@ internal sealed class EgressRules(IWorkPolicy? policy, TimeProvider time)
 
     /// <summary>Gets whether a statement is a decision of the hospital, or has no figure that was computed from patients.</summary>
     private static bool NeedsNoApproval(SiteStatement statement) => statement is StudyApproved or StudyRefused or ApprovalRevoked
-        or ChangeRequested or QuestionAnswered { Counts: null } or HeadSeen or MaskKeyOffered or WorkFailed or TissueReported;
+        or ChangeRequested or RecipientApproved or QuestionAnswered { Counts: null } or HeadSeen or MaskKeyOffered or WorkFailed
+        or TissueReported;
 
     private static (string Code, string Reason)? Forbid(string? against) =>
         against is null ? null : (ErrorCodes.PolicyRefused, $"this hospital's policy forbids it: {against}");

@@ -14,16 +14,23 @@ internal sealed class ExactTotalsGuard(
     /// <exception cref="LamellaException">The hospital no longer agrees (<see cref="ErrorCodes.AttemptEnded"/>).</exception>
     public async Task<ExactOrder> DecideAsync(ExactOrder order, RunState run)
     {
+        if (groups.IsEmpty)
+            return order;
+
+        // Another attempt has other ranges of scores, and two ranges can differ by one patient.
+        var earlier = records.Released.Where(release => release.Study == NameOf(study) && release.Attempt != study.Attempt!.Number);
+        order = order with { Tabled = [.. earlier.Where(release => release.Model is not null).Select(release => release.Patients.Group)] };
         if (run.Masks!.TallyRounds == 0)
             return order.Consents ? order with { Exposed = ListExposed(await DescribeAsync(run)) } : order;
 
-        var exact = groups.RemoveAll(group => !ExactRules.SendsExact(study, run, group));
+        var exact = groups.RemoveAll(group => !ExactRules.SendsExact(run, group));
         if (exact.IsEmpty)
             return order;
         if (!order.Consents)
             throw SiteMasks.Ended(study, "its approval does not allow exact totals");
 
-        var model = order.IsPrimary ? run.Run.Strategy : null;
+        // The register names the model from the round on in which its table of outcomes leaves.
+        var model = order.IsPrimary && run.Masks.TallyRounds > ExactTallies.PrimaryRound ? run.Run.Strategy : null;
         var asked = (await DescribeAsync(run)).ConvertAll(release => release with { Model = model });
 
         // Since the vote, another study may have released totals, or a hospital that joined may have turned out to be small.

@@ -20,7 +20,7 @@ internal static class ReleaseComparer
         foreach (var group in asked)
         {
             var own = released.Where(release => release.Study == group.Study && release.Patients.Group == group.Patients.Group).ToList();
-            if (own.Exists(earlier => !CanRepeat(group, earlier)))
+            if (own.Exists(earlier => Exposes(group, earlier)))
                 yield return (group.Patients.Group, group.Name);
 
             // What has left stays allowed, whatever other studies have released since.
@@ -29,18 +29,6 @@ internal static class ReleaseComparer
             foreach (var earlier in others.Where(earlier => Exposes(group, earlier) || (whole is not null && Exposes(whole, earlier))))
                 yield return (group.Patients.Group, earlier.Name);
         }
-    }
-
-    /// <summary>A study repeats totals only for the very same patients, and has one set of exact tables of outcomes.</summary>
-    private static bool CanRepeat(ExactRelease asked, ExactRelease earlier)
-    {
-        if (asked.Patients.CountDifferences(earlier.Patients).Any(count => count > 0) || ListChanged(asked, earlier).Count > 0)
-            return false;
-        if (earlier.Model is null)
-            return true;
-
-        // Another model, or another attempt, has other ranges of scores, and two ranges can differ by one patient.
-        return asked.Attempt == earlier.Attempt && (asked.Model is null || asked.Model == earlier.Model);
     }
 
     private static bool Exposes(ExactRelease asked, ExactRelease earlier)

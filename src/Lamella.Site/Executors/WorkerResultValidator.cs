@@ -20,7 +20,7 @@ internal static class WorkerResultValidator
         var metrics = MetricSet.For(protocol.Task).Metrics.Select(m => m.Name).ToList();
         var reason = MinimumCell.GetSuppressionReason(protocol.Task, new ScoredPatients([], [], protocol.Task.Outputs),
             protocol.Reporting.MinimumCell);
-        string?[] reasons = [reason, StudyRecipe.WithheldScores, HeldOutScores.TooFew];
+        string?[] reasons = [reason, StudyRecipe.WithheldScores];
         return scores.Length > 0 && scores[0].Model == model
             && scores.Select(s => s.Arm).SequenceEqual(ArmNames.ScoredBySites(protocol, trains: scores.Length > 1))
             && scores.All(s => s.Patients >= 0 && IsHash(s.Model)

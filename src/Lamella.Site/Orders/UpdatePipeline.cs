@@ -44,6 +44,8 @@ internal sealed class UpdatePipeline(ReleaseRegister releases, IUpdateStore upda
         if (scores.IsDefault || !WorkerResultValidator.IsValid(study.Protocol, scores, order.ModelSha256))
             throw work.Reject();
         await work.AcceptAsync(scores.Select(s => s.Model), cancellation);
+        if (order.ExposesOthers)
+            scores = [.. scores.Select(score => score with { Withheld = ExactRules.OwnFiguresWithheld, Metrics = [] })];
         releases.Record(order.Run, scores);
         return scores;
     }
@@ -85,7 +87,7 @@ internal sealed class UpdatePipeline(ReleaseRegister releases, IUpdateStore upda
         var masker = new UpdateMasker(masks, write => updates.Save(order.Run, write), order, study, strategy,
             await work.DescribeDataAsync(cancellation));
         Steps.Require(order, study.Protocol, work.OpenPrevious);
-        if (study.Plan[order.Run.Strategy].SpendsBudget(order.Kind) && Budget is not null)
+        if (study.Plan.HasGuarantee(masks.Site) && Budget is not null)
             await Budget.BookAsync(study, order, () => work.DescribeSumsAsync(releases.NameKey, cancellation));
         return masker;
     }

@@ -20,9 +20,9 @@ internal static class MissingMetrics
     public static string Describe(IEnumerable<string> metrics) =>
         string.Join(" and ", metrics.Select(metric => $"'{metric}' ({SiteMetrics.Describe(metric)})"));
 
-    /// <summary>Leaves out a consent to exact totals that the policy does not give, so that the study runs with noise.</summary>
-    public static ImmutableArray<string> LimitConsent(SitePolicy policy, ImmutableArray<string> metrics) =>
-        policy.Metrics.Contains(SiteMetrics.ExactTotals) ? metrics : metrics.Remove(SiteMetrics.ExactTotals);
+    /// <summary>Leaves out the consent to exact totals at a hospital that has the guarantee, and sends none.</summary>
+    public static ImmutableArray<string> LimitConsent(StudyProtocol protocol, SiteId site, ImmutableArray<string> metrics) =>
+        protocol.Plan.HasGuarantee(site) ? metrics.Remove(SiteMetrics.ExactTotals) : metrics;
 
     /// <summary>Gets the policy's line of metrics with some more.</summary>
     public static string FormatLine(SitePolicy policy, IEnumerable<string> added) =>

@@ -4,8 +4,8 @@ namespace Lamella.Site;
 internal static class PolicyLimits
 {
     /// <summary>Gets the objections that follow from the protocol alone.</summary>
-    public static IEnumerable<PolicyObjection> OfProtocol(SitePolicy policy, StudyProtocol protocol) =>
-        PolicyObjections.OfProtocol(policy, protocol).Select(o => new PolicyObjection(o.Reason, o.Remedy));
+    public static IEnumerable<PolicyObjection> OfProtocol(SitePolicy policy, StudyProtocol protocol, SiteId? site = null) =>
+        PolicyObjections.OfProtocol(policy, protocol, site).Select(o => new PolicyObjection(o.Reason, o.Remedy));
 
     /// <summary>Gets the objections that follow from a hospital's patients.</summary>
     /// <param name="patients">The fewest patients that it trains on; 0 if it only tests.</param>

@@ -11,13 +11,9 @@ internal static class PolicyRules
 {
     /// <summary>Gets the reasons why the policy forbids a proposed study.</summary>
     /// <param name="coordinator">The coordinator's address, host:port.</param>
-    public static IReadOnlyList<string> OfStudy(SitePolicy policy, string coordinator, StudyState study)
+    public static IReadOnlyList<string> OfStudy(SitePolicy policy, string coordinator, StudyState study, SiteId? site = null)
     {
-        var objections = PolicyLimits.OfProtocol(policy, study.Protocol).Select(o => o.Reason).Distinct().ToList();
-
-        // A study that has begun may rest on an approval without the totals. The hospital then adds only noise to them.
-        if (study.Attempt is not null)
-            objections.Remove(NoTotals.Reason);
+        var objections = PolicyLimits.OfProtocol(policy, study.Protocol, site).Select(o => o.Reason).Distinct();
         return [.. OfRequest(policy, coordinator, study.Protocol.Study, study.Study, study.Proposal.Purpose), .. objections];
     }
 
@@ -38,7 +34,7 @@ internal static class PolicyRules
     {
         if (!policy.Metrics.Contains(SiteMetrics.TileCounts))
             return $"metrics: {SiteMetrics.TileCounts} is not in the list";
-        if (protocol.Plan.Recipe.ExcludesTissueCounts && policy.Agreement is null)
+        if (protocol.Plan.Tariff is not null && policy.Agreement is null)
             return "privacy.agreement: the study's differential privacy does not cover these counts, and no agreement is recorded";
         return null;
     }

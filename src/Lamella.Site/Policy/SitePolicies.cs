@@ -30,8 +30,11 @@ internal sealed class SitePolicies : IWorkPolicy
     internal SiteId? Site { get; init; }
 
     /// <summary>Applies a policy's limits to a simulation, which has no address, purpose or working hours.</summary>
-    public static SitePolicies ForSimulation(SitePolicy policy, TimeProvider time) =>
-        new(policy with { Coordinators = ["*"], Studies = ["*"], Purposes = ["*"], WorkFrom = null, WorkUntil = null }, time);
+    public static SitePolicies ForSimulation(SitePolicy policy, SiteId site, TimeProvider time) =>
+        new(policy with { Coordinators = ["*"], Studies = ["*"], Purposes = ["*"], WorkFrom = null, WorkUntil = null }, time)
+        {
+            Site = site,
+        };
 
     /// <summary>Gets the text of the valid policy.</summary>
     /// <exception cref="LamellaException">See <see cref="Read"/>.</exception>
@@ -75,9 +78,10 @@ internal sealed class SitePolicies : IWorkPolicy
         try
         {
             var reading = file.Read();
-            var against = reading.ObjectionsByStudy.GetOrAdd(study.Study, _ => PolicyRules.OfStudy(reading.Policy, Coordinator, study));
+            var against = reading.ObjectionsByStudy.GetOrAdd(study.Study,
+                _ => PolicyRules.OfStudy(reading.Policy, Coordinator, study, Site));
             if (against.Count > 0 && IsExemptFromDemand(reading.Policy, study))
-                against = PolicyRules.OfStudy(reading.Policy.AssumeAgreement(), Coordinator, study);
+                against = PolicyRules.OfStudy(reading.Policy.AssumeAgreement(), Coordinator, study, Site);
             if (against.Count > 0)
                 return string.Join("; ", against);
             return PolicyObjections.OfSum(reading.Policy, study) ?? FindUnconfirmed(reading.Policy, study);
@@ -114,6 +118,14 @@ internal sealed class SitePolicies : IWorkPolicy
             throw new LamellaException(ErrorCodes.PolicyRefused,
                 $"This hospital's policy forbids the answer: {string.Join("; ", against)}.",
                 $"Decline the question, or ask the people responsible for the policy to change '{file.Path}'.");
+    }
+
+    /// <exception cref="LamellaException">The policy does not let this person approve.</exception>
+    internal void RequireApprover(string person, string account)
+    {
+        if (PolicyRules.OfPerson(Read(), person, account).FirstOrDefault() is { } against)
+            throw new LamellaException(ErrorCodes.PolicyRefused, $"This hospital's policy forbids the approval: {against}.",
+                $"Ask a person whom '{file.Path}' names.");
     }
 
     public bool HasEnded(StudyState study) => purges?.Contains(study.Study) is true;
@@ -208,14 +220,14 @@ internal sealed class SitePolicies : IWorkPolicy
         int? rebuiltPatients, MembershipRisk? risk)
     {
         var policy = Read();
-        var against = PolicyRules.OfStudy(policy, Coordinator, study)
+        var against = PolicyRules.OfStudy(policy, Coordinator, study, Site)
             .Concat(PolicyRules.OfApproval(policy, study.Protocol, person, account, metrics, minPatients, rebuiltPatients))
             .Concat(PolicyLimits.OfAudit(policy, risk).Select(o => o.Reason)).ToList();
         if (against.Count == 0)
             return;
 
         var fault = $"This hospital's policy forbids the approval: {string.Join("; ", against)}.";
-        if (PrivacyLimits.LacksAgreement(policy, study.Protocol))
+        if (PrivacyLimits.LacksAgreement(policy, study.Protocol, Site ?? study.Protocol.MainSites[0]))
             throw new LamellaException(ErrorCodes.PolicyRefused, fault, PrivacyChoices.RecordAgreement);
         throw new LamellaException(ErrorCodes.PolicyRefused, fault,
             $"Reject the study, or ask the people responsible for the policy to change '{file.Path}'.");

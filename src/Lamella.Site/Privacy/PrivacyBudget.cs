@@ -68,7 +68,7 @@ internal sealed class PrivacyBudget(SiteFolder folder, IRecordStore records)
     internal async Task BookAsync(StudyState study, RoundOrder order, Func<Task<SummedPatients>> describe)
     {
         var attempt = order.Attempt;
-        var shares = study.Plan.Recipe.Tariff!.GetShares(order.Round);
+        var shares = study.Plan.Tariff!.GetShares(order.Run.Strategy, order.Round);
         var patients = AccountOf(Read(), study).Attempt == attempt.Number ? [] : (await describe()).Patients;
         lock (gate)
         {
@@ -78,6 +78,15 @@ internal sealed class PrivacyBudget(SiteFolder folder, IRecordStore records)
                 return;
             own = own with { Attempt = attempt.Number, Patients = own.Patients.Union(patients) };
             var booked = own.Add(shares) with { Steps = own.Steps.Add(attempt.Context.Index) };
+
+            // One approval covers several attempts of the hospitals that train, but one test by a hospital with the guarantee.
+            if (study.Protocol.ExternalPrivacy is not null && booked.CountCharged() > 1 + Rounding)
+            {
+                throw new LamellaException(ErrorCodes.BudgetSpent,
+                    $"Study {study.Protocol.Study} has spent its epsilon in an earlier attempt.",
+                    "Ask the researcher to test the finished model in a new study, with 'study evaluate'.");
+            }
+
             var added = booked.CountCharged() - own.CountCharged();
             if (added > 0)
                 Require(study, GetMaxCost(accounts.SetItem(study.Study, own).Values, own.Patients), added * own.StepCost);
@@ -147,7 +156,7 @@ internal sealed class PrivacyBudget(SiteFolder folder, IRecordStore records)
     private static Account AccountOf(ImmutableDictionary<string, Account> accounts, StudyState study) =>
         accounts.GetValueOrDefault(study.Study) ?? new Account(TariffOf(study).UnitCost, 0, [], [], 0);
 
-    private static BudgetTariff TariffOf(StudyState study) => study.IsRetired ? new StepTariff(study.Protocol) : study.Plan.Recipe.Tariff!;
+    private static BudgetTariff TariffOf(StudyState study) => study.IsRetired ? new StepTariff(study.Protocol) : study.Plan.Tariff!;
 
     private void Require(StudyState study, double spent, double asked) => Require($"Study {study.Protocol.Study}", spent, asked,
         left => left > 0 ? $"You can ask the researcher for epsilon {left:0.#}, or reject the study." : "You can reject the study.");

@@ -9,6 +9,8 @@ internal sealed class SiteMasks(SiteId site, IMaskStore store)
     private readonly Lock gate = new();
     private readonly Dictionary<(string Study, int Sites), (int Attempt, PairMasks Masks)> agreed = [];
 
+    public SiteId Site => site;
+
     /// <summary>Gets the public key of an attempt; it is stored before it can be offered.</summary>
     internal string CreateKey(string study, int attempt)
     {

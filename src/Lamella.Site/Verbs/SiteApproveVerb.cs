@@ -47,13 +47,14 @@ internal static class SiteApproveVerb
             var current = await client.PostAsync<SiteDossier>("dossiers", new ReviewRequest(asked.Study, parsed.GetRequiredValue(cohort)),
                 cancellation);
             var review = current.Review;
+            var allowed = Allowed(asked, parsed.GetValue(without) ?? []);
             var answer = new StudyAnswer
             {
                 Study = asked.Study,
                 Kind = StudyAnswerKind.Approve,
                 By = parsed.GetRequiredValue(by),
                 Role = parsed.GetRequiredValue(role),
-                Metrics = MissingMetrics.LimitConsent(current.ReadPolicy(), Allowed(asked, parsed.GetValue(without) ?? [])),
+                Metrics = MissingMetrics.LimitConsent(current.ReadProtocol(), current.Site, allowed),
                 SendsOwnModel = parsed.GetValue(ownModel),
                 Expires = end,
                 Cohort = review.Cohort,

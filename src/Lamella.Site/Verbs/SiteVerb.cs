@@ -28,6 +28,7 @@ internal static class SiteVerb
         SiteReviewVerb.Create(),
         SiteRosterVerb.Create(),
         SiteApproveVerb.Create(),
+        SiteRecipientVerb.Create(),
         SiteAnswerVerb.Create("reject", "Reject a study.", StudyAnswerKind.Refuse),
         SiteAnswerVerb.Create("request-change", "Ask for a change to a study, without rejecting it.", StudyAnswerKind.RequestChange),
         SiteAnswerVerb.Create("revoke",

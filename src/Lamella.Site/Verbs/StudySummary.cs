@@ -60,9 +60,9 @@ internal static class StudySummary
             Line("includes", EventDescriber.Plain(string.Join("; ", criteria.Select(c => c.Describe()))));
         Line("reads", string.Join(", ", protocol.Dictionary.Select(v => EventDescriber.Plain(v.Meaning.Length > 0
             ? $"{v.Name} ({v.Meaning})" : v.Name)).Concat(protocol.Inputs.Bags is null ? [] : ["features from slides"])));
-        foreach (var term in protocol.Texts.ListTerms(GetFacts(protocol, dossier, metrics)))
+        foreach (var term in protocol.GetTexts(dossier.Site).ListTerms(GetFacts(protocol, dossier, metrics)))
             Line(term.Name, EventDescriber.Plain(term.Words));
-        foreach (var condition in protocol.Texts.ListConditions(dossier.Site, dossier.Situation))
+        foreach (var condition in protocol.GetTexts(dossier.Site).ListConditions(dossier.Site, dossier.Situation))
             Line("", condition.Words);
         return lines;
 

@@ -122,6 +122,7 @@ internal sealed class HospitalWork(SiteFolder folder, SiteId site, CohortService
             Protocol = use.Protocol,
             Site = site,
             Run = asked.Run,
+            Rescaling = (asked as ScoreOrder)?.Rescaling,
             Map = cohort.ToMap(),
             MapFile = cohort.MapFile,
             Data = await DescribeDataAsync(cancellation),

@@ -78,6 +78,9 @@ internal abstract record RunJob : JobSpec
 
     public required RunId Run { get; init; }
 
+    /// <inheritdoc cref="ScoreOrder.Rescaling"/>
+    public Rescaling? Rescaling { get; init; }
+
     /// <summary>Gets how the site's tables and bags become the study's; paths in full.</summary>
     public required SiteMap Map { get; init; }
 
@@ -214,11 +217,6 @@ internal sealed record StudyUse(JsonElement Protocol, SiteId Site, byte[]? Secre
 /// <summary>Tries a study out on a cohort: reads what it would read and takes a few training steps.</summary>
 internal sealed record CheckJob : JobSpec
 {
-    /// <summary>Gets whether the hospital's policy allows exact totals.</summary>
-    [JsonInclude]
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    internal bool AllowsExact { get; init; }
-
     /// <inheritdoc cref="StudyUse.Trained"/>
     public TrainedPatients? Trained { get; init; }
 

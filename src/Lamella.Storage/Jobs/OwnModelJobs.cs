@@ -30,14 +30,10 @@ internal sealed record RivalsJob : RunJob
         : base(job)
     {
         Senders = [.. order.Received.Select(sent => sent.Site)];
-        Signed = order.Signed!;
     }
 
     public static JobAnswer<RivalFigure[]> Answer { get; } = new(JobFolder.Json);
 
     /// <summary>Gets the hospitals of the models, in the order of the file.</summary>
     public required ImmutableArray<SiteId> Senders { get; init; }
-
-    /// <inheritdoc cref="ScoreOrder.Signed"/>
-    public required ScoredMetric Signed { get; init; }
 }

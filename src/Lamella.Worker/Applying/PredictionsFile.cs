@@ -8,42 +8,29 @@ internal static class PredictionsFile
     {
         var rows = groups.SelectMany(group => group.Predict(model, cancellation), (group, result) => (group.Hospital, result)).ToList();
         DurableFile.ReplaceText(Path.Combine(job.Output, ModelJob.Predictions),
-            string.Concat(Lines(model.Protocol, rows, job).Select(line => line + "\n")));
+            string.Concat(Lines(model, rows, job).Select(line => line + "\n")));
         var isUnchecked = rows.Exists(row => row.result is { IsUnlike: null, Scores.IsEmpty: false });
         return isUnchecked ? null : rows.Count(row => row.result.IsUnlike is true);
     }
 
-    /// <summary>Says what each score of a patient is.</summary>
-    public static ImmutableArray<string> NameScores(TaskSpec task, RiskAdjustment? adjustment) => task switch
+    private static IEnumerable<string> Lines(TrainedModel model, List<(string Hospital, Prediction Result)> rows, ExplainJob job)
     {
-        BinaryTask binary when adjustment is not null => [.. NameScores(task, null), $"adjusted probability of {binary.PositiveName}"],
-        MulticlassTask several => [.. several.Classes.Select(c => $"probability of {c}")],
-        BinaryTask binary => [$"probability of {binary.PositiveName}"],
-        SurvivalTask => ["risk score"],
-        _ => [task.OutcomeVariables[0]],
-    };
-
-    /// <summary>Lists a patient's scores in the order of their names.</summary>
-    public static ImmutableArray<float> ListScores(Prediction result, RiskAdjustment? adjustment) =>
-        adjustment is null ? result.Scores : result.Scores.Add(adjustment.Apply(result.Scores[0]));
-
-    private static IEnumerable<string> Lines(StudyProtocol protocol, List<(string Hospital, Prediction Result)> rows, ExplainJob job)
-    {
-        var names = NameScores(protocol.Task, job.Adjustment);
+        var shown = new ShownScores(model, job.Adjustment);
+        var names = shown.Names;
         yield return Line("patient", [.. names], "slides unlike the study's", "warnings", "hospital");
         foreach (var (hospital, result) in rows)
         {
             var unlike = result.IsUnlike switch { true => "yes", false => "no", null => "not checked" };
             var scores = result.Scores.IsEmpty
                 ? names.Select(_ => "")
-                : ListScores(result, job.Adjustment).Select(score => score.ToString("0.######"));
+                : shown.List(result, rows.Select(row => row.Result)).Select(score => score.ToString("0.######"));
             yield return Line(result.Patient, [.. scores], unlike, string.Join(' ', result.Warnings), hospital);
         }
 
         string Line(string patient, List<string> scores, string unlike, string warnings, string hospital)
         {
             List<string> cells = [patient, .. scores];
-            if (protocol.Inputs.Bags is not null)
+            if (model.Protocol.Inputs.Bags is not null)
                 cells.Add(unlike);
             cells.Add(warnings);
             if (job.SiteColumn is not null)

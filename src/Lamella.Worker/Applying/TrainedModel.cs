@@ -25,6 +25,9 @@ public sealed record TrainedModel
     /// <inheritdoc cref="ModelPassport.Features"/>
     internal FeatureContract? Features { get; private init; }
 
+    /// <inheritdoc cref="ModelPassport.GivesRanks"/>
+    internal bool GivesRanks { get; private init; }
+
     /// <summary>Gets whether the totals have the noise of <see cref="PublishedScale"/>.</summary>
     internal bool HasNoisyTotals { get; private init; }
 
@@ -87,6 +90,7 @@ public sealed record TrainedModel
             passport.ReadTotals(protocol))
         {
             Features = passport.Passport.Features,
+            GivesRanks = passport.Passport.GivesRanks,
             HasNoisyTotals = !passport.HasExactSums,
         };
     }

@@ -5,13 +5,11 @@ internal static class FigureShortage
 {
     /// <summary>Says what some tested patients lack, as in "fewer than 35 patients with the event"; null if they suffice.</summary>
     /// <param name="hospitals">The tested patients of each hospital.</param>
-    /// <param name="consent">Whether the hospitals agree to exact totals.</param>
-    public static string? Find(StudyProtocol protocol, List<ImmutableArray<CohortPatient>> hospitals, PatientGroup group, bool consent)
+    public static string? Find(StudyProtocol protocol, List<ImmutableArray<CohortPatient>> hospitals, PatientGroup group)
     {
         var task = protocol.Task;
         var tested = hospitals.SelectMany(own => own).ToList();
-        var isExact = consent && protocol.Plan.Recipe.PermitsExactTotals && !ExposesSmallHospitals(protocol, hospitals);
-        var needed = isExact ? protocol.Reporting.MinimumCell : TallyOf(protocol).CountNeeded(group);
+        var needed = protocol.Plan.Groups.Exact.Contains(group) ? protocol.Reporting.MinimumCell : 0;
 
         // A C-index needs no censored patients.
         if (task is SurvivalTask)
@@ -20,9 +18,6 @@ internal static class FigureShortage
         var outcomes = new ScoredPatients([.. tested.Select(p => p.OutcomeValue)], new float[tested.Count * task.Outputs], task.Outputs);
         return MinimumCell.GetSuppressionReason(task, outcomes, needed);
     }
-
-    public static bool ExposesSmallHospitals(StudyProtocol protocol, List<ImmutableArray<CohortPatient>> hospitals) =>
-        ExactVote.ExposesSmallHospitals(hospitals.ConvertAll(own => own.Length), protocol.Reporting.MinimumCell);
 
     public static string NameOf(PatientGroup group) => group switch
     {
@@ -36,9 +31,9 @@ internal static class FigureShortage
         group == PatientGroup.Development || cohort.Train.IsEmpty ? cohort.Test : cohort.HeldOut;
 
     /// <summary>Warns of each held-out group that is too small. It skips a group unless all its cohorts are at hand.</summary>
-    public static IEnumerable<string> OfHeldOut(StudyProtocol protocol, IReadOnlyList<Cohort> cohorts, bool consent)
+    public static IEnumerable<string> OfHeldOut(StudyProtocol protocol, IReadOnlyList<Cohort> cohorts)
     {
-        foreach (var group in protocol.Plan.Groups.HeldOut)
+        foreach (var group in protocol.Plan.Groups.HeldOut.Intersect(protocol.Plan.Groups.Exact))
         {
             var sites = protocol.Plan.Groups.ListSites(group);
             var ofGroup = cohorts.IntersectBy(sites, cohort => cohort.Site).ToList();
@@ -48,10 +43,10 @@ internal static class FigureShortage
             var name = NameOf(group);
             var hospitals = ListSummed(protocol, ofGroup, group);
             var tested = hospitals.Sum(own => own.Length);
-            if (tested < TallyOf(protocol).MinHeldOutPatients)
+            if (tested < Tally.MinGroup)
                 yield return $"The report will have no curves or joint figure for {name}, because its totals would cover "
                     + $"{Readable.Counted(tested, "patient")}; the minimum is {Tally.MinGroup}. Add patients or hospitals to it.";
-            else if (Find(protocol, hospitals, group, consent) is { } shortage)
+            else if (Find(protocol, hospitals, group) is { } shortage)
                 yield return $"The figure for {name} may be withheld, because it has {shortage}. Add patients or hospitals to it.";
         }
     }
@@ -60,9 +55,7 @@ internal static class FigureShortage
     public static List<ImmutableArray<CohortPatient>> ListSummed(StudyProtocol protocol, IEnumerable<Cohort> cohorts, PatientGroup group)
     {
         var hospitals = cohorts.Select(cohort => Select(cohort, group)).Where(own => !own.IsEmpty).ToList();
-        var needed = group == PatientGroup.Development ? 0 : TallyOf(protocol).CountNeededAtHospital(hospitals.Count);
-        return hospitals.FindAll(own => own.Length >= needed);
+        var hidesSmall = group == PatientGroup.Development || hospitals.Count >= SecureAggregationSpec.UsualMinSites;
+        return hidesSmall ? hospitals : hospitals.FindAll(own => own.Length >= protocol.Reporting.MinimumCell);
     }
-
-    private static TallyPlan TallyOf(StudyProtocol protocol) => protocol.Plan.Methods[0].Tally!;
 }

@@ -35,7 +35,7 @@ internal sealed class StudyDescriber
         found = found with { Contract = ReadContract() };
         if (job.MakesRoster)
             return found with { Roster = CreateRoster(key) with { Fingerprint = table.Fingerprint } };
-        if (!protocol.Plan.Recipe.PermitsExactTotals)
+        if (!protocol.Plan.HasExactTotals)
             return found;
         return found with { Groups = [.. new PatientStamper(protocol, job.Map, loader.Source.Folder, first, key).StampGroups()] };
     }

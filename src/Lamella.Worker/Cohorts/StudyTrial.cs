@@ -70,7 +70,7 @@ internal static class StudyTrial
             Doubts = doubts,
             SlideWarnings = [.. inventory?.ListWarnings(hasMap: true) ?? [], .. slides.ListWarnings()],
             Confirmable = [.. (inventory?.Doubts ?? []).Where(IsConfirmable)],
-            HeldOutWarning = patients is null ? null : FigureShortage.OfHeldOut(protocol, [patients], job.AllowsExact).FirstOrDefault(),
+            HeldOutWarning = patients is null ? null : FigureShortage.OfHeldOut(protocol, [patients]).FirstOrDefault(),
         };
 
         bool IsConfirmable(InventoryDoubt doubt) => doubt.Check is { } check && (doubt.IsStop || job.Map.Confirmed.Contains(check));

@@ -92,7 +92,8 @@ internal sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, Site
     {
         RetiredKeys.RequireReadableInputs(protocol);
 
-        var encoder = CovariateEncoder.FillsGaps(protocol) ? CovariateEncoder.Fit(protocol, cohort) : CovariateEncoder.ForOthers(protocol);
+        var fillsGaps = CovariateEncoder.FillsGaps(protocol, protocol.Plan.HasGuarantee(site.Id));
+        var encoder = fillsGaps ? CovariateEncoder.Fit(protocol, cohort) : CovariateEncoder.ForOthers(protocol);
         var folds = cohort.DealFolds?.Invoke(seed);
         var (validation, validated) = (DrawValidation(cohort, seed), DrawValidatedFolds(folds, seed));
         var (clinical, tiles) = (protocol.Inputs.Standardise, protocol.Inputs.Bags?.Standardise);

@@ -8,9 +8,10 @@ internal static class EvaluationDrafter
     /// <param name="sites">The short names of the hospitals that test it.</param>
     /// <param name="output">The file for the protocol; the model's files go to the folder with its name.</param>
     /// <param name="replaces">Whether an existing protocol is replaced.</param>
+    /// <param name="epsilon">That of the hospitals' guarantee; null if they send exact totals.</param>
     /// <exception cref="LamellaException">The model or a name is invalid, or the file exists.</exception>
     public static EvaluationDraftResult Draft(string model, string? protocolFile, IReadOnlyList<string> sites, string output,
-        bool replaces)
+        bool replaces, double? epsilon = null)
     {
         var file = Path.GetFullPath(output);
         if (Path.GetExtension(file) is not (".yaml" or ".yml"))
@@ -19,7 +20,7 @@ internal static class EvaluationDrafter
         if (File.Exists(file) && !replaces)
             throw new LamellaException(ErrorCodes.OutputNotEmpty, $"'{file}' exists.",
                 "Add --force to replace it, or choose another file with --out.");
-        return Write(Read(model, protocolFile), sites, file);
+        return Write(Read(model, protocolFile), sites, file, epsilon);
     }
 
     private static GivenModel Read(string path, string? protocolFile)
@@ -29,8 +30,7 @@ internal static class EvaluationDrafter
         if (Directory.Exists(path))
         {
             var passport = PassportFolder.Open(ResultsPassport.Find(path));
-            return new GivenModel(TrainedModel.Open(passport), passport.Passport.Strategy, !passport.ProvesIdentity,
-                passport.ProvesIdentity ? passport.Passport.TrainedSha256 : null, passport.Passport.RiskCuts);
+            return new GivenModel(TrainedModel.Open(passport), passport);
         }
 
         if (protocolFile is null)
@@ -44,8 +44,7 @@ internal static class EvaluationDrafter
                     + $"RESULTS/{StudyFiles.ByModelName}/NAME.");
         using var file = File.OpenRead(path);
         var weights = PublishedWeights.Read(file, UpdateLayout.ShapeOf(protocol).Finished, $"'{path}'");
-        return new GivenModel(new TrainedModel(protocol, protocol.Seeds[0], weights, ReadScaling(path, protocol)),
-            protocol.Strategies[0].Name, IsSimulated: false);
+        return new GivenModel(new TrainedModel(protocol, protocol.Seeds[0], weights, ReadScaling(path, protocol)), Folder: null);
     }
 
     /// <summary>Reads the sums that scale the model's inputs, from beside its weights.</summary>
@@ -62,7 +61,7 @@ internal static class EvaluationDrafter
         return ColumnSums.Read(file, protocol, $"'{path}'");
     }
 
-    private static EvaluationDraftResult Write(GivenModel given, IReadOnlyList<string> sites, string file)
+    private static EvaluationDraftResult Write(GivenModel given, IReadOnlyList<string> sites, string file, double? epsilon)
     {
         var name = Path.GetFileNameWithoutExtension(file);
         foreach (var wrong in sites.Append(name).Where(n => !SiteId.IsValid(n)))
@@ -74,17 +73,18 @@ internal static class EvaluationDrafter
             Save(Path.Combine(folder, StartSpec.ModelName), stream => Safetensors.Write(stream, manifest, model.Weights)),
             model.Totals is null ? null : Save(Path.Combine(folder, StartSpec.ScalingName), model.Totals.Write))
         {
-            Origin = given.Origin,
+            Origin = given.Folder is { ProvesIdentity: true } signed ? signed.Passport.TrainedSha256 : null,
         };
-        var protocol = EvaluationProtocol.Create(model.Protocol, given.Strategy, name, sites, start, given.RiskCuts);
+        var protocol = EvaluationProtocol.Create(model.Protocol, name, sites, start, given.Folder?.Passport, epsilon);
         var text = ProtocolYaml.Write(protocol, protocol.Seeds);
         if (model.Features is { Declared: true, NamesEncoder: true } features)
             text += $"# The model fits only features made like this, and each map must say so:\n# {MapWriter.Declare(features)}\n";
         DurableFile.ReplaceText(file, text);
 
         // What cannot be tested is said now, with its line.
-        ProtocolReader.ReadOrThrow(file);
-        return new EvaluationDraftResult(file, folder, given.IsSimulated, EvaluationProtocol.WarningOf(model.Protocol, sites));
+        var written = ProtocolReader.ReadOrThrow(file);
+        var isSimulated = given.Folder is { ProvesIdentity: false };
+        return new EvaluationDraftResult(file, folder, written, isSimulated, EvaluationProtocol.WarningOf(model.Protocol, sites));
     }
 
     private static string Save(string path, Action<Stream> write)
@@ -93,7 +93,6 @@ internal static class EvaluationDrafter
         return Convert.ToHexStringLower(SHA256.HashData(File.ReadAllBytes(path)));
     }
 
-    /// <param name="Strategy">The strategy that trained it.</param>
-    private sealed record GivenModel(TrainedModel Model, string Strategy, bool IsSimulated, string? Origin = null,
-        ImmutableArray<double>? RiskCuts = null);
+    /// <param name="Folder">Null for a file of weights.</param>
+    private sealed record GivenModel(TrainedModel Model, PassportFolder? Folder);
 }

@@ -37,6 +37,8 @@ internal static class ExplainHandler
         var unlike = PredictionsFile.Write(job, model, groups, cancellation);
         if (job.Adjustment is { } adjustment)
             cautions.Add(adjustment.Describe());
+        else if (model.GivesRanks)
+            cautions.Add(ShownScores.RanksCaution);
         var isAllRefused = others is not null && patients.Predicted.Count == 0;
         var hasPage = job.Cases > 0 && !isAllRefused && protocol.Inputs.Bags is { Kind: BagKind.Tiles };
         if (hasPage)
@@ -61,7 +63,7 @@ internal static class ExplainHandler
     /// <summary>Reads the hospital's own model for inputs that are scaled as the passport says; null if that is impossible.</summary>
     private static float[]? ReadOwn(PassportModel source, PassportFolder passport, TrainedModel model)
     {
-        var isExact = passport.Passport.TrainedSha256 is null;
+        var isExact = model.Totals is null || passport.HasExactSums;
         if (source.OwnModel is null || (!isExact && source.OwnScaling is null))
             return null;
         var weights = ModelFile.Read(UpdateLayout.ShapeOf(model.Protocol), source.OwnModel);

@@ -28,8 +28,10 @@ internal static class FoldModels
             return models[..method.Shape.Manifest.TotalCount];
         if (FoldFits.AveragesFolds(protocol))
             return fold is null ? models : models.Chunk(protocol.Plan.Methods[0].Shape.Manifest.TotalCount).ElementAt(fold.Value);
-        var size = models.Length / (1 + FoldFits.FoldsOf(protocol));
-        return size == models.Length ? models : [.. models.AsSpan((fold + 1 ?? 0) * size, size)];
+
+        // A hospital that only tests may have nothing but the finished model.
+        var size = protocol.Plan.Methods[0].Shape.Manifest.TotalCount;
+        return FoldFits.FoldsOf(protocol) == 0 ? models : [.. models.AsSpan((fold + 1 ?? 0) * size, size)];
     }
 
     /// <summary>Reads the models of a seed from the fits of a finished run.</summary>

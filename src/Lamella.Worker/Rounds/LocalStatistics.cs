@@ -77,7 +77,10 @@ internal sealed class LocalStatistics(TrainingMethod method, SiteData data)
         {
             Site = data.Site.Id,
             Analysed = [.. tested.Patients.Select(id => levels.Zip(values[id], (own, value) => own.Convert(value)).ToImmutableArray())],
-            Rows = [.. included.Select(RowOf)],
+            Included = members.Count,
+
+            // Exact counts of all patients could differ from those of the tested ones by a few.
+            Rows = [.. included.IntersectBy(tested.Patients, patient => patient.Id).Select(RowOf)],
             Excluded = isTestSet ? [] : cohort.Excluded,
             Slides = [.. slides.Where(slide => !slide.IsOfNamesake).GroupBy(slide => slide.Patient, slide => slide.Use)
                 .Select(own => own.ToArray())],

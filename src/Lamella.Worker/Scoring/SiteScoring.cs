@@ -30,7 +30,7 @@ internal sealed class SiteScoring(StudyProtocol study, RunId run, SiteData data)
     private SiteScore ScoreOf(string arm, TestedModel model)
     {
         // An exact figure would break a guarantee that covers the test patients.
-        if (protocol.Plan.Recipe.WithholdsScores(Trains))
+        if (protocol.Plan.HasGuarantee(data.Site.Id))
         {
             var withheld = MetricSet.For(protocol.Task).Metrics.Select(metric => new ScoredMetric(metric.Name, null, null, null));
             return new SiteScore(arm, model.Sha256, 0, StudyRecipe.WithheldScores, [.. withheld]);
@@ -41,8 +41,6 @@ internal sealed class SiteScoring(StudyProtocol study, RunId run, SiteData data)
             patients = new ScoredPatients(patients.Outcome, patients.Scores);
         var scores = ScopeScores.Of(protocol, patients, data.Draws.GetBootstrapSeed(run.Seed), ScopeNames.Site(data.Site.Id));
         var hash = arm == ArmNames.Federated ? model.Sha256 : AddSalt(model.Sha256);
-        if (!Trains && protocol.Analyses!.HidesHeldOut)
-            scores = HeldOutScores.Limit(protocol, scores, patients.Distinct, data.Draws.Below(run.Strategy));
         var rounded = scores.Metrics.Select(metric => metric.Round());
         return new SiteScore(arm, hash, data.ReportedCounts.Test, scores.Withheld ?? "", [.. rounded]);
     }

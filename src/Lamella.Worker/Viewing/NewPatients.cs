@@ -31,17 +31,20 @@ internal sealed class NewPatients
         var results = model.Predict(All, cancellation);
         var fit = job.FitsAdjustment ? FitAdjustment(results) : null;
         var adjustment = fit?.Accepted ?? job.Adjustment;
+        var shown = new ShownScores(model, adjustment);
         var patients = results
-            .Select(result => new PredictedPatient(result.Patient, PredictionsFile.ListScores(result, adjustment), result.Warnings))
+            .Select(result => new PredictedPatient(result.Patient, shown.List(result, results), result.Warnings))
             .Concat(prepared.Refusals.Select(refused => new PredictedPatient(refused.Key, Scores: [], [refused.Value.Describe()])));
         var ofSlides = results.Exists(p => p.IsUnlike is null) ? ModelSummary.SlidesUnchecked : "";
         var ofAdjustment = fit?.Describe() ?? adjustment?.Describe() ?? "";
-        string[] general = [protocol.Caution, .. prepared.Cautions, ofSlides, ofAdjustment, CasePage.MaybeTrained];
+        var ofRanks = shown.AreRanks ? ShownScores.RanksCaution : "";
+        string[] general = [protocol.Caution, .. prepared.Cautions, ofSlides, ofAdjustment, ofRanks, CasePage.MaybeTrained];
         var hasMaps = job.HasPictures && All.Count > 0 && protocol.Inputs.Bags is { Kind: BagKind.Tiles };
-        return new PredictionList(protocol.Title, predicts, PredictionsFile.NameScores(protocol.Task, adjustment), [.. patients],
+        return new PredictionList(protocol.Title, predicts, shown.Names, [.. patients],
             [.. general.Where(caution => caution.Length > 0)], hasMaps)
         {
             IsAdjusted = adjustment is not null,
+            AreRanks = shown.AreRanks,
             Fit = fit,
         };
     }

@@ -5,11 +5,10 @@ public sealed class AnalysesAccuracyTests
 {
     /// <summary>The values are those of the benchmark's oracle, R with its package survival.</summary>
     [Theory]
-    [InlineData(false, 400, 0.33624, 0.65733, 0)]
-    [InlineData(false, 160, 0.01209, 0.75414, 0)]
-    [InlineData(true, 400, 0.48083, 0.34552, 39.865)]
-    public void Without_noise_ratios_and_the_log_rank_test_are_those_of_R(bool isSurvival, int patients, double score, double term,
-        double logRank)
+    [InlineData(false, 400, 0.33624, 0.65733)]
+    [InlineData(false, 160, 0.01209, 0.75414)]
+    [InlineData(true, 400, 0.48083, 0.34552)]
+    public void Without_noise_ratios_are_those_of_R(bool isSurvival, int patients, double score, double term)
     {
         var study = new MadeUpAnalyses(5) { IsSurvival = isSurvival, Signal = 0.7 }.Run(seed: 1, patients);
 
@@ -18,7 +17,27 @@ public sealed class AnalysesAccuracyTests
         var found = study.Plan.Adjusted!.Read(totals, varianceFactor: 1);
         Assert.Equal(score, found[0]!.Value, 1e-4);
         Assert.Equal(term, found[1]!.Value, 1e-4);
-        Assert.Equal(logRank, study.Plan.RiskGroups?.Fit.ReadScoreTest(totals, varianceFactor: 1) ?? 0, 0.001 * logRank);
+    }
+
+    [Fact]
+    public void The_score_test_of_two_risk_groups_is_the_stratified_log_rank_test()
+    {
+        var study = new MadeUpAnalyses(5) { IsSurvival = true, Signal = 0.7 }.Run(seed: 1, patients: 400);
+        var plan = (study.Protocol with { Analyses = study.Protocol.Analyses! with { RiskGroups = 2 } }).Plan.Methods[0].Tally!;
+        var totals = TallyTrial.RunExactly(plan.All, study.Hospitals);
+        var (excess, variance) = (0.0, 0.0);
+        foreach (var own in study.Hospitals)
+        {
+            var patients = plan.Effects.RiskGroups!.AssignGroups(own, totals).Zip(own.Scored.Time, own.Scored.Outcome).ToList();
+            foreach (var (group, time, _) in patients.Where(patient => patient.Third == 1))
+            {
+                var share = patients.Where(other => other.Second >= time).Average(other => other.First);
+                excess += group - share;
+                variance += share * (1 - share);
+            }
+        }
+
+        Assert.Equal(excess * excess / variance, plan.Effects.RiskGroups!.Fit.ReadScoreTest(totals, varianceFactor: 1)!.Value, 0.01);
     }
 
     [Theory]
@@ -64,7 +83,7 @@ public sealed class AnalysesAccuracyTests
 
         Assert.Equal(first, again);
         Assert.Contains("alone:term1-step-5", first.Keys);
-        Assert.All(plan.All.Where(tally => tally.Noise > 0), tally => Assert.Equal(
+        Assert.All(plan.All.Where(tally => tally.Noise > 0 && tally.IsSent(isPrimary: false)), tally => Assert.Equal(
             tally.Name is "flow" or "table" || tally.Name.StartsWith("alone:", StringComparison.Ordinal)
                 || tally.Name.StartsWith("tile-count", StringComparison.Ordinal),
             first[tally.Name] == other[tally.Name]));
@@ -96,7 +115,7 @@ public sealed class AnalysesAccuracyTests
         var totals = ImmutableArray<TallyTotal>.Empty;
         for (var round = 0; round < plan.Rounds; round++)
         {
-            var attempt = new AttemptOrder(1, 1, [], KeepsState: false) { Tally = totals };
+            var attempt = new AttemptOrder(1, 1, [], KeepsState: false) { Tally = totals, Exact = TallyTrial.AsOtherModel };
             var file = plan.Sum(round, patients, attempt, draws, model);
             totals = totals.AddRange(plan.Read(round, Array.ConvertAll(file, cell => (double)cell)));
         }

@@ -39,20 +39,20 @@ public sealed class ExactTotalsTests
     }
 
     [Fact]
-    public void Without_consent_no_exact_count_leaves()
+    public void Without_consent_no_total_leaves()
     {
         var figures = new SmallStudy(SmallStudy.Survival, 90, seed: 1).Tally(SmallStudy.Primary, isPrimary: true, consents: false);
-        var exact = figures.Plan.All.Where(tally => tally.Use is TallyUse.Exact or TallyUse.ExactOutcomes);
+        var exact = figures.Plan.All.Where(tally => tally.Name != ExactVote.Name);
 
-        Assert.Equal(ExactObjection.NoConsent, figures.Objection);
+        Assert.Equal(ExactObjection.NoConsent, ExactVote.FindObjection(figures.Totals));
         Assert.All(exact.SelectMany(tally => figures.Totals[tally.Name]), cell => Assert.Equal(0, cell));
-        Assert.NotEqual(90, figures.Totals["flow"][0]);
+        Assert.Null(figures.Overall);
     }
 
     [Fact]
     public void A_hospital_refuses_a_vote_that_has_lost_its_objection()
     {
-        var order = new AttemptOrder(1, 3, [], false) { Tally = [new TallyTotal(ExactVote.Name, [0, 0, 0, 3])] };
+        var order = new AttemptOrder(1, 3, [], false) { Tally = [new TallyTotal(ExactVote.Name, [0, 0, 0, 3, 3, 0])] };
         var site = new SiteId("h");
         var plan = Binary.Plan.Methods[0].Tally!;
 
@@ -61,17 +61,19 @@ public sealed class ExactTotalsTests
     }
 
     [Theory]
-    [InlineData(false, 30, 30, 4)]
-    [InlineData(false, 30, 30, 2, 2)]
-    [InlineData(true, 30, 30, 2, 3)]
-    [InlineData(true, 30, 5)]
-    public void Hospitals_below_the_smallest_cell_must_reach_it_together(bool isExact, params int[] sizes)
+    [InlineData("WithholdsOwnFigures", 30, 30, 4)]
+    [InlineData("WithholdsOwnFigures", 30, 30, 2, 2)]
+    [InlineData("WithholdsTotals", 60, 4)]
+    [InlineData("WithholdsTotals", 60, 2, 2)]
+    [InlineData("None", 30, 30, 2, 3)]
+    [InlineData("None", 30, 5)]
+    public void Where_subtraction_would_expose_small_hospitals_own_figures_or_else_the_totals_are_withheld(string risk, params int[] sizes)
     {
-        var figures = Run([.. sizes.Select(size => Create(size, i => 0.1 + (i / 50.0)))]);
+        var figures = Run([.. sizes.Select(size => Create(size, i => 0.1 + (i / 100.0)))]);
 
-        Assert.Equal(isExact, figures.Totals.IsExact);
-        Assert.Equal(isExact, !ExactVote.ExposesSmallHospitals(sizes, smallestCell: 5));
-        Assert.Equal(sizes.Min() >= 5, figures.Totals.IsExactByHospital);
+        Assert.Equal(risk, $"{ExactVote.Forecast(sizes, smallestCell: 5)}");
+        Assert.Equal(risk == "WithholdsTotals", figures.Overall is null);
+        Assert.Equal(risk == "WithholdsOwnFigures", ExactVote.WithholdsOwnFigures(figures.Totals));
     }
 
     [Theory]
@@ -81,7 +83,7 @@ public sealed class ExactTotalsTests
     public void A_threshold_has_its_table_unless_a_few_patients_lie_above_it(int above, bool hasTable)
     {
         var figures = Run(Create(60, i => i < above ? 0.5 : i / 150.0));
-        var rates = new TalliedCurves(figures).Read(Binary).Rates;
+        var rates = figures.Evaluate().ReadFindings().Curves.Rates;
 
         Assert.NotNull(rates[0].Counts);
         Assert.Equal(hasTable ? above : (double?)null, rates[1].Counts?.TruePositives + rates[1].Counts?.FalsePositives);
@@ -104,7 +106,7 @@ public sealed class ExactTotalsTests
     {
         // The score rises with age, so the older patients are some ranges and a sliver. The nodes alternate.
         var figures = Run(Create(60, i => 0.05 + (i / 100.0)));
-        var sizes = TalliedEffects.Read(Binary, figures)!.Subgroups.Select(level => level.Score.Size);
+        var sizes = figures.Evaluate().ReadEffects()!.Subgroups.Select(level => level.Score.Size);
 
         Assert.Equal([new(29, null), new(31, null), new(30, 10), new(30, 10)], sizes);
         Assert.Equal([0, 0, 0], figures.Totals["subgroup:age:events"]);
@@ -115,7 +117,7 @@ public sealed class ExactTotalsTests
     {
         var patients = Create(101, _ => 0.3);
         patients.Rows[1][1] = double.NaN;
-        var rows = Run(patients).ReadExactCharacteristics();
+        var rows = Describe(Run(patients));
 
         Assert.Equal([56, 81, 106], rows[0].Quartiles!.Value);
         Assert.Equal(81, rows[0].Summary.Mean);
@@ -129,7 +131,7 @@ public sealed class ExactTotalsTests
         var patients = Create(201, _ => 0.3);
         foreach (var (i, row) in patients.Rows.Index())
             row[0] = i < 70 ? 0 : Math.Exp((i - 100) / 20.0);
-        var quartiles = Run(patients).ReadExactCharacteristics()[0].Quartiles!.Value;
+        var quartiles = Describe(Run(patients))[0].Quartiles!.Value;
 
         Assert.Equal(0, quartiles[0]);
         Assert.Equal(1, quartiles[1], tolerance: 0.06);
@@ -145,14 +147,14 @@ public sealed class ExactTotalsTests
         foreach (var (i, row) in patients.Rows.Index())
             row[0] = i == 0 ? first : 60;
 
-        Assert.Equal(deviation, Run(patients).ReadExactCharacteristics()[0].Summary.Deviation);
+        Assert.Equal(deviation, Describe(Run(patients))[0].Summary.Deviation);
     }
 
     [Fact]
     public void Survival_has_no_step_below_the_smallest_cell_and_is_calibrated_at_a_stated_time()
     {
         var study = new SmallStudy(SmallStudy.Survival, 90, seed: 5);
-        var effects = TalliedEffects.Read(study.Protocol, study.Tally(SmallStudy.Primary, isPrimary: true))!;
+        var effects = study.Tally(SmallStudy.Primary, isPrimary: true).Evaluate().ReadEffects()!;
         var steps = effects.Curves.SelectMany(curve => curve.Points.Zip(curve.Points.Skip(1), (a, b) => a.AtRisk - b.AtRisk)).ToList();
         var scores = study.ListHospitals(SmallStudy.Primary).SelectMany(hospital => hospital.Scored.Scores).Order();
         var low = effects.Calibration!.Groups[0];
@@ -185,7 +187,7 @@ public sealed class ExactTotalsTests
         var scored = new ScoredPatients(patients.Scored.Outcome, patients.Scored.Scores, 1, times);
 
         var figures = TallyTrial.Run(protocol, [patients with { Scored = scored }], 1, AsPrimary);
-        var curves = TalliedEffects.Read(protocol, figures)!.Curves;
+        var curves = figures.Evaluate().ReadEffects()!.Curves;
 
         Assert.All(curves, curve => Assert.Equal(60, curve.Points[^1].Time));
         Assert.Equal(61, curves.Sum(curve => curve.Points[^1].AtRisk));
@@ -201,7 +203,7 @@ public sealed class ExactTotalsTests
         var figures = Run(patients);
 
         Assert.All(figures.Totals["table-sums"], sum => Assert.InRange(sum, -1, FixedPoint.MaxValue));
-        Assert.Null(figures.ReadExactCharacteristics()[0].Summary.Mean);
+        Assert.Null(Describe(figures)[0].Summary.Mean);
     }
 
     [Fact]
@@ -214,10 +216,13 @@ public sealed class ExactTotalsTests
         var figures = TallyTrial.Run(protocol, [patients], 1, AsPrimary);
 
         Assert.Equal([14, 0, 0, 14, 0, 0, 14, 0, 0], figures.Totals["confusion"]);
-        Assert.Equal([14, null, null], new TalliedCurves(figures).Read(protocol).Confusion[0]);
+        Assert.Equal([14, null, null], figures.Evaluate().ReadFindings().Curves.Confusion[0]);
     }
 
-    private static TalliedFigures Run(params TalliedPatients[] hospitals) => TallyTrial.Run(Binary, hospitals, draw: 1, AsPrimary);
+    private static ImmutableArray<CharacteristicRow> Describe(GroupEstimates figures) =>
+        figures.Evaluate().ReadFindings().CountedCharacteristics!.Value;
+
+    private static GroupEstimates Run(params TalliedPatients[] hospitals) => TallyTrial.Run(Binary, hospitals, draw: 1, AsPrimary);
 
     /// <summary>Creates patients whose age rises from 31, whose nodes alternate, and of whom every third is positive.</summary>
     private static TalliedPatients Create(int count, Func<int, double> score)

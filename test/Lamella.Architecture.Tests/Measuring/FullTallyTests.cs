@@ -59,66 +59,6 @@ public sealed class FullTallyTests
         Assert.Equal(RocAuc.Of(all.Scores, all.Outcome)!.Value, figures.Overall!.Value, tolerance: 0.01);
     }
 
-    [Fact]
-    public void The_counts_of_the_classes_make_the_AUC_of_a_small_group_more_exact()
-    {
-        var hospitals = CreateHospitals(15, _ =>
-        {
-            var logit = 3 * NextNormal();
-            return (Logit: logit, Truth: logit);
-        });
-        var all = Join(hospitals);
-        var exact = RocAuc.Of(all.Scores, all.Outcome)!.Value;
-
-        var draws = TallyTrial.Repeat(200, draw => TallyTrial.Run(Binary, hospitals, draw));
-        var errors = draws.ConvertAll(figures => figures.Overall?.Value - exact);
-        var fromBins = draws.ConvertAll(figures => figures.Plan.Overall.Read(figures.Totals, figures.Totals, 5)?.Value - exact);
-
-        Assert.DoesNotContain(null, errors);
-        Assert.InRange(errors.Average(error => error * error)!.Value, 0, 0.9 * fromBins.Average(error => error * error)!.Value);
-    }
-
-    [Fact]
-    public void Noise_on_the_bins_does_not_give_a_figure_to_a_class_that_the_report_counts_as_too_small()
-    {
-        float[] outcomes = [1, .. new float[29]];
-        float[] scores = [0.9f, .. Enumerable.Range(0, 29).Select(_ => Sigmoid(NextNormal()))];
-        var hospital = new TalliedPatients(new ScoredPatients(outcomes, scores)) { Rows = [.. outcomes.Select(y => new double[] { y })] };
-        var model = Binary with { Reporting = new ReportingSpec { MinimumCell = 10 } };
-
-        var draws = TallyTrial.Repeat(100, draw => TallyTrial.Run(model, [.. Enumerable.Repeat(hospital, 9)], draw));
-
-        var tooSmall = draws.FindAll(figures => figures.Outcomes![1] < 10);
-        Assert.Contains(tooSmall, figures => figures.Plan.Overall.Read(figures.Totals, figures.Totals, minimumCell: 10) is not null);
-        Assert.All(tooSmall, figures => Assert.Null(figures.Overall));
-    }
-
-    /// <summary>Each of two hospitals has 60 patients, and they have opposite rare outcomes.</summary>
-    [Theory]
-    [InlineData(2, false)]
-    [InlineData(10, true)]
-    public void Figures_within_hospitals_need_enough_pairs_there_however_many_there_are_in_all(int rare, bool areShown)
-    {
-        TalliedPatients CreateHospital(int positives)
-        {
-            float[] outcomes = [.. Enumerable.Range(0, 60).Select(row => row < positives ? 1 : 0)];
-            float[] DrawScores() => [.. outcomes.Select(outcome => Sigmoid(outcome + NextNormal()))];
-            return new TalliedPatients(new ScoredPatients(outcomes, DrawScores()))
-            {
-                Own = DrawScores(),
-                Rows = [.. outcomes.Select(outcome => new double[] { outcome })],
-            };
-        }
-
-        TalliedPatients[] hospitals = [CreateHospital(positives: rare), CreateHospital(positives: 60 - rare)];
-
-        var draws = TallyTrial.Repeat(20, draw => TallyTrial.Run(Binary, hospitals, draw));
-
-        Assert.All(draws, figures => Assert.NotNull(figures.Overall));
-        Assert.All(draws, figures => Assert.Equal(areShown, figures.Within is not null));
-        Assert.All(draws, figures => Assert.Equal(areShown, figures.OverOwn is not null));
-    }
-
     [Theory]
     [InlineData(2.5, 0.1)]
     [InlineData(1.5, 1.0)]

@@ -4,23 +4,6 @@ namespace Lamella.Architecture.Tests;
 public sealed class TallyAccuracyTests
 {
     [Theory]
-    [InlineData(new[] { 300, 200, 90, 9, 3, 3, 2, 1, 1, 1 }, 0.005, 0.03)]
-    [InlineData(new[] { 60, 40, 26 }, 0.02, 0.1)]
-    public void Noise_and_bins_hardly_change_the_figures(int[] sizes, double auc, double roc)
-    {
-        var random = new Random(1);
-        List<PredictionRow> rows = [.. sizes.SelectMany((size, h) => Enumerable.Range(0, size).Select(i =>
-            (float)random.NextDouble() is var risk
-                ? new PredictionRow($"{h}-{i}", new SiteId($"h{h}"), PredictionTable.Test, random.NextDouble() < risk ? 1 : 0, null, [risk])
-                : null!))];
-
-        var errors = TallyErrors.Measure(rows, draws: 40);
-
-        Assert.InRange(errors.Auc, 1e-4, auc);
-        Assert.InRange(errors.Roc, 1e-4, roc);
-    }
-
-    [Theory]
     [InlineData(1.0, 0.02, 0.0045)]
     [InlineData(0.0, 0.03, 0.0025)]
     public void The_C_index_has_no_bias_and_little_noise_with_few_events(double effect, double hazard, double maxNoise)
@@ -86,7 +69,7 @@ public sealed class TallyAccuracyTests
         var study = new TrialStudy([.. patients], times: [4, 8]);
         var exact = PairMetric.Compute([.. study.Hospitals.SelectMany(h => h.Scored.Scores.Select((score, i) =>
             new PredictionRow("", default, PredictionTable.Test, h.Scored.Outcome[i], h.Scored.Time[i], [score])))])!.Value;
-        var model = study.Protocol with { Analyses = new AnalysesSpec() };
+        var model = study.Protocol with { Analyses = new AnalysesSpec { Version = AnalysesSpec.NewestVersion } };
         return [.. TallyTrial.Repeat(draws, draw => TallyTrial.Run(model, study.Hospitals, draw).Overall?.Value - exact).OfType<double>()];
     }
 }

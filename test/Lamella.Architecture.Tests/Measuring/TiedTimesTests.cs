@@ -10,13 +10,12 @@ public sealed class TiedTimesTests
     public void Every_C_index_counts_tied_times_as_Harrell_does(int months, double expected)
     {
         var patients = TiedTimesBenchmark.Draw(600, months, seed: 7001);
-        var exact = TiedTimesBenchmark.Tally(patients, isExact: true, seed: 1);
+        var exact = TiedTimesBenchmark.Tally(patients, seed: 1);
         var ofPatients = PatientMetric.Measure(SmallStudy.Survival, patients)!;
 
         Assert.Equal(expected, ofPatients.Value, tolerance: 1e-6);
         Assert.Equal(expected, exact.Overall!.Value, tolerance: 0.006);
         Assert.Equal(expected, exact.Within!.Figure.Value, tolerance: 0.01);
-        Assert.Equal(expected, TiedTimesBenchmark.Tally(patients, isExact: false, seed: 1).Overall!.Value, tolerance: 0.01);
         Assert.Equal(expected, TiedTimesBenchmark.TallyPrivately(patients, seed: 1).Overall!.Value, tolerance: 0.02);
         Assert.Equal(1, exact.Overall.SamplingVariance / ofPatients.SamplingVariance, tolerance: 0.25);
     }
@@ -25,21 +24,10 @@ public sealed class TiedTimesTests
     public void Held_out_patients_with_tied_times_get_Harrells_figure()
     {
         var study = new HeldOutStudy(SmallStudy.Survival, 600, hospitals: 2, seed: 3);
-        var patients = study.Describe(study.Patients, HeldOutStudy.Primary).Scored;
+        var patients = study.Describe(study.Patients).Scored;
 
-        var figures = study.ReadFigures(HeldOutStudy.Primary, consents: true);
+        var figures = study.Tally();
 
         Assert.Equal(ConcordanceIndex.Of(patients.Time, patients.Outcome, patients.Scores)!.Value, figures.Overall!.Value, tolerance: 0.01);
-    }
-
-    [Fact]
-    public void A_stored_study_keeps_the_figure_in_which_tied_times_counted_half()
-    {
-        var patients = TiedTimesBenchmark.Draw(600, months: 12, seed: 7001);
-
-        var stored = TiedTimesBenchmark.Tally(patients, isExact: true, seed: 1, AnalysesSpec.OldestVersion);
-
-        Assert.False(stored.Totals.Contains(TiedTimes.HistogramName));
-        Assert.InRange(stored.Within!.Figure.Value - stored.Overall!.Value, 0.02, 0.1);
     }
 }

@@ -83,7 +83,7 @@ public sealed class RivalTests : ProjectTests
         await RunPilotAsync("features", "--outcome", "response", "--predictors", "age", "grade");
         var protocol = Path.Combine(Pilot, "study.yaml");
         var text = System.Text.RegularExpressions.Regex.Replace(File.ReadAllText(protocol), @"(?m)^  (adjustFor|subgroups):.*\n", "");
-        File.WriteAllText(protocol, text.Replace("  version: 3", "  adjustFor: [grade]\n  subgroups: [{variable: grade}]\n  version: 3"));
+        File.WriteAllText(protocol, text.Replace("  version: 4", "  adjustFor: [grade]\n  subgroups: [{variable: grade}]\n  version: 4"));
 
         var output = await RunPilotAsync("features");
 

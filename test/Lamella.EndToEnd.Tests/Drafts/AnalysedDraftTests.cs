@@ -77,42 +77,15 @@ public sealed class AnalysedDraftTests : DraftTests
         var study = DraftTable([200], isSurvival: true);
         var outcome = await SimulateAsync(study);
 
-        study.Run("study", "evaluate", outcome.Folder, "--sites", "elm", "--out", PathOf("later.yaml"));
+        study.Run("study", "evaluate", outcome.Folder, "--sites", "elm", "--agreement", "--out", PathOf("later.yaml"));
 
         var cut = Assert.Single(PassportFolder.Open(Path.Combine(outcome.Folder, "passport")).Passport.RiskCuts!.Value);
         Assert.Equal([cut], ProtocolReader.ReadOrThrow(PathOf("later.yaml")).Analyses!.RiskCuts!.Value);
         var report = File.ReadAllText(outcome.ReportFile);
-        Assert.Contains($"The score is cut at {cut:0.00##}".Replace('-', '\u2212'), report);
+        Assert.Contains($"After rescaling, that is {cut:0.00##}".Replace('-', '\u2212'), report);
         Assert.Contains("Proportional hazards: All adjusted terms", report);
         Assert.Contains("AUC at 12 months", report);
         Assert.Contains("test of proportional hazards", File.ReadAllText(Path.Combine(outcome.Folder, "remark.md")));
-    }
-
-    [Theory]
-    [InlineData(5, true)]
-    [InlineData(20, false)]
-    public async Task Noisy_survival_curves_need_the_smallest_cell_of_events_and_no_C_index(int minimumCell, bool areShown)
-    {
-        // Nine of 300 patients die in the first year, and all others are followed for longer.
-        string Row(int i) => $"P{i},h{i % 3},{40 + (i * 7 % 41)},{(i < 9 ? $"{i + 0.5},1" : $"{30 + (i % 37)},0")}";
-        File.WriteAllLines(PathOf("rare.csv"), ["patient,hospital,age,months,died", .. Enumerable.Range(0, 300).Select(Row)]);
-        var study = new DraftedStudy(Cli.Commands.All, PathOf("rare.yaml"), Folder);
-        study.Draft("--table", PathOf("rare.csv"), "--site", "hospital", "--time", "months", "--event", "died");
-
-        var outcome = await SimulateAsync(study, NoBaselines, $"reporting.minimumCell={minimumCell}", "analyses.times=[12, 24]",
-            "analyses.exact=false", "analyses.riskGroups=3");
-
-        Assert.Contains("This study has no C-index over all patients.", File.ReadAllText(outcome.ReportFile));
-        Assert.Equal(areShown, File.Exists(Path.Combine(outcome.Folder, "figures", "survival.svg")));
-        Assert.Equal(areShown, File.Exists(Path.Combine(outcome.Folder, "survival.csv")));
-        if (!areShown)
-            return;
-
-        var rows = Read(outcome, "survival.csv");
-        var sizes = rows.Where(row => row["time"] == "0").Select(row => Number(row, "atRisk"));
-        var shares = rows.Where(row => row["time"] == "12").Select(row => Number(row, "survival"));
-        var survivors = sizes.Zip(shares, (size, share) => size * share).Sum();
-        Assert.Equal(291, survivors, tolerance: 6.0);
     }
 
     [Fact]

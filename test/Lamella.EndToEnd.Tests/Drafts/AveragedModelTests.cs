@@ -121,12 +121,16 @@ public sealed class AveragedModelTests : DraftTests
     /// <summary>Gets a patient's logit by a model's passport, and then what each of her tiles adds.</summary>
     private double[] Explain(StudyOutcome outcome, string name)
     {
-        var model = TrainedModel.Open(PassportFolder.Open(Path.Combine(PlaceOf(outcome, name), ResultsPassport.FolderName)));
+        var passport = PassportFolder.Open(Path.Combine(PlaceOf(outcome, name), ResultsPassport.FolderName));
+        var model = TrainedModel.Open(passport);
         var mapFile = PathOf("small", "h0.map.yaml");
         var patient = model.Read(MapReader.WithFullPaths(MapReader.ReadOrThrow(mapFile), Folder), mapFile).Examples[0];
         var shape = UpdateLayout.ShapeOf(model.Protocol);
         using var trainer = new LocalTrainer(shape, model.Protocol.Task, model.Protocol.Training);
         var explainer = new PatientExplainer(shape, trainer, model.Weights);
-        return [explainer.ScoreOf(patient), .. explainer.ContributionsOf(patient).Select(added => (double)added)];
+
+        // Each model has a rescaling of its own.
+        var (factor, shifts) = passport.Passport.Rescaling!;
+        return [(explainer.ScoreOf(patient) - shifts[0]) / factor, .. explainer.ContributionsOf(patient).Select(added => added / factor)];
     }
 }

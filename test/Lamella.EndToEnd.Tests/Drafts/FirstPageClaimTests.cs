@@ -55,7 +55,7 @@ public sealed class FirstPageClaimTests : DraftTests
 
     [Theory]
     [InlineData(160, "Not confirmed at the external hospitals")]
-    [InlineData(70, "no held-out figure tests it")]
+    [InlineData(30, "no held-out figure tests it")]
     public async Task Without_a_clinical_model_the_ratio_at_the_new_hospital_decides_if_it_has_one(int patients, string headline)
     {
         static double GetRisk(string hospital, double age, double lesion) => hospital == "new" ? age : age + (2 * lesion);

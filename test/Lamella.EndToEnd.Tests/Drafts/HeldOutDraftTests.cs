@@ -5,17 +5,15 @@ public sealed class HeldOutDraftTests : TableDraftTests
 {
     [Theory]
     [InlineData(19, "no curves or joint figure for the test set, because its totals would cover 19 patients")]
-    [InlineData(21, "The figure for the test set may be withheld")]
     [InlineData(60, "180 training patients are cross-validated. The 60 others")]
     public void The_check_counts_the_test_set_and_warns_if_it_is_small(int tested, string words)
     {
         DraftFrom(WriteWithTestSet(tested));
-        var check = Drafted.Check("--set", "analyses.exact=false");
+        var check = Drafted.Check();
 
         AssertPasses(check);
         Assert.Contains(words, check.Output);
-        Assert.Equal(tested < 60, check.Output.Contains("Warning: The"));
-        Assert.Equal(tested < 20, Drafted.Check().Output.Contains("Warning: The"));
+        Assert.Equal(tested < 20, check.Output.Contains("Warning: The"));
     }
 
     [Fact]

@@ -43,18 +43,14 @@ public sealed class HospitalCheckTests : DraftTests
     }
 
     [Theory]
-    [InlineData(30, true, "The totals will have exact counts")]
-    [InlineData(30, false, "will have noise, because the policy does not allow exact ones")]
-    [InlineData(3, true, "would expose hospitals with fewer than 5 such patients: h2.")]
-    public void The_check_predicts_whether_totals_are_exact(int third, bool consents, string words)
+    [InlineData(30, 3, "The hospitals' own figures of the training patients will be withheld")]
+    [InlineData(4, 0, "Warning: The totals of the training patients will be withheld")]
+    public void The_check_predicts_what_a_small_hospital_withholds(int second, int third, string words)
     {
-        var study = Draft(new RandomConsortium(4) { Sizes = [40, 30, third], HasOddHospitals = false });
-        var policy = OpenPolicy.Agreed;
-        File.WriteAllText(PathOf("policy.yaml"), consents ? policy : policy.Replace("exact-totals, ", ""));
+        var study = Draft(new RandomConsortium(4) { Sizes = third > 0 ? [40, second, third] : [40, second], HasOddHospitals = false });
 
-        var check = study.Check("--policy", PathOf("policy.yaml"));
+        var check = study.Check();
 
-        AssertPasses(check);
         Assert.Contains(words, check.Output);
     }
 

@@ -89,7 +89,8 @@ public sealed class LocalStudyTests : DraftTests
         var report = ReadPage(ReportWriter.FileName);
         Assert.Contains("secret weight", report);
         Assert.DoesNotMatch("federated learning|secure aggregation|They exchanged|masked sums", report);
-        Assert.All(ListFiles(Results), file => Assert.Contains(ListFiles(PathOf("local")), same => $"{same},".StartsWith($"{file},")));
+        var files = ListFiles(Results).Where(file => !file.StartsWith("totals.csv", StringComparison.Ordinal));
+        Assert.All(files, file => Assert.Contains(ListFiles(PathOf("local")), same => $"{same},".StartsWith($"{file},")));
     }
 
     private static IEnumerable<string> ListFiles(string folder) =>

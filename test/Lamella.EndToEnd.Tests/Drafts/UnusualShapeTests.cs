@@ -66,24 +66,13 @@ public sealed class UnusualShapeTests : TableDraftTests
     }
 
     [Theory]
-    [InlineData(20, true)]
-    [InlineData(34, true)]
-    [InlineData(60, false)]
-    public void The_check_warns_of_events_that_the_noise_may_hide(int events, bool warns)
-    {
-        DraftFrom(Write(("days", i => $"{100 + (i * 37 % 900)}"), ("death", i => i < events ? "1" : "0")), "--time days --event death");
-
-        Assert.Equal(warns, Drafted.Check("--set", "analyses.exact=false").Output.Contains("fewer than 35 patients with the event"));
-    }
-
-    [Theory]
-    [InlineData(6, true)]
-    [InlineData(60, false)]
+    [InlineData(4, true)]
+    [InlineData(6, false)]
     public void The_check_warns_of_a_class_that_is_too_rare_for_the_overall_figure(int patients, bool warns)
     {
         DraftFrom(Write(("outcome", i => i < patients ? "rare" : $"usual{i % 2}")));
 
-        Assert.Equal(warns, Drafted.Check("--set", "analyses.exact=false").Output.Contains("over all patients may be withheld"));
+        Assert.Equal(warns, Drafted.Check().Output.Contains("over all patients may be withheld"));
     }
 
     [Fact]

@@ -86,7 +86,8 @@ public sealed class DefaultProtectionTests : FolderTests
         await DraftAsync(consortium, "together", "--agreement", "--head", "linear");
         await DraftAsync(consortium, "alone", "--agreement", "--head", "linear", "--without", "south,west,east");
         await DraftAsync(consortium, "weak", "--epsilon", "9");
-        await DoAsync("study", "evaluate", consortium.PathOf("fetched"), "--sites", "north", "--out", PathOf("validation.yaml"));
+        await DoAsync("study", "evaluate", consortium.PathOf("fetched"), "--sites", "north", "--agreement", "--out",
+            PathOf("validation.yaml"));
         await ProposeAsync(consortium, "validation");
 
         foreach (var study in new[] { "together", "alone" })
@@ -105,6 +106,70 @@ public sealed class DefaultProtectionTests : FolderTests
         await consortium.ReadAndApproveAsync("north", "together", "Dr Steward");
         await DoAsync("site", "policy", north, "--agreement", "");
         Assert.Contains(NoAgreement, await FindObjectionAsync(north, "together"));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true, Traits = ["Tier", "long"])]
+    public async Task Hospitals_that_only_test_need_no_agreement_whatever_the_model(bool hasProcesses)
+    {
+        await using var consortium = await AskAsync(hasProcesses);
+        string[] training = ["north", "south"];
+        foreach (var site in training)
+            await DoAsync("site", "policy", consortium.PlaceOf(site), "--agreement", "Agreement of 1 March");
+        await DraftAsync(consortium, "small", "--agreement", "--epsilon", "8", "--head", "linear", "--external", "west", "--without",
+            "east");
+        Assert.Contains("Your approval lets west receive the models", await consortium.ReadAndApproveAsync("north", "small", "Dr Steward"));
+        await consortium.ReadAndApproveAsync("south", "small", "Dr Steward");
+        await consortium.ReadAndApproveAsync("west", "small", "Dr Steward");
+        await consortium.FetchAsync();
+        AssertShowsNoise("fetched");
+
+        // A further hospital gets the model only when both stewards have named it.
+        await DoAsync("study", "evaluate", consortium.PathOf("fetched"), "--sites", "east", "--out", PathOf("later.yaml"));
+        foreach (var site in training)
+        {
+            var refusal = await Assert.ThrowsAsync<InvalidOperationException>(() => ProposeAsync(consortium, "later"));
+            Assert.Contains($"at {site}: ./lamella site approve-recipient FOLDER small east --by NAME", refusal.Message);
+            await DoAsync("site", "approve-recipient", consortium.PlaceOf(site), "small", "east", "--by", "Dr Steward");
+            await Eventually.HoldsAsync(async () =>
+                (await DoAsync("ledger", "show", consortium.Coordinator)).Contains($"{site} lets east test"));
+        }
+
+        await ValidateAsync("later", "east");
+
+        // These weights overflow for some patients, and give others no number.
+        await DoAsync("study", "new", "--answers", "small", "--at", consortium.Coordinator, "--predictors", "age", "--out",
+            PathOf("one.yaml"));
+        var manifest = UpdateLayout.ShapeOf(ProtocolReader.ReadOrThrow(PathOf("one.yaml"))).Finished;
+        float[] weights = [.. Enumerable.Range(0, manifest.TotalCount).Select(place => place % 2 == 0 ? 3e38f : -3e38f)];
+        DurableFile.Replace(PathOf("hostile.safetensors"), file => Safetensors.Write(file, manifest, weights));
+        await DoAsync("study", "evaluate", PathOf("hostile.safetensors"), "--protocol", PathOf("one.yaml"), "--sites", "south",
+            "--out", PathOf("hostile.yaml"));
+        await ValidateAsync("hostile", "south");
+        await consortium.EndSitesAsync();
+
+        using var ledger = LedgerSource.Open(consortium.PathOf("hostile", StudyDownload.Ledger));
+        var events = ledger.Select(entry => EventEncoding.Decode(entry.Body.AsSpan())).ToList();
+        var sinceHostile = events.Skip(events.FindLastIndex(e => e is StudyProposed)).OfType<SiteStatement>();
+        var ofTesters = events.OfType<SiteStatement>().Where(e => !training.Contains(e.Site.Value)).Concat(sinceHostile).ToList();
+        Assert.Empty(ofTesters.SelectMany(ListNumbers).Select(number => number.Field).Except(Booked).Except(ReadExceptions()));
+        Assert.DoesNotContain(ofTesters, statement => statement is WorkFailed);
+        var spent = PrivacyAccountant.GetEpsilon(PrivacyAccountant.GetCost(8, PrivacySpec.Delta) + QuestionCounts.Cost, PrivacySpec.Delta);
+        Assert.All(["south", "west", "east"], site =>
+            Assert.Equal(spent, new PrivacyBudget(new(consortium.PlaceOf(site))).GetSpent(), 1e-3));
+
+        async Task ValidateAsync(string study, string site)
+        {
+            await ProposeAsync(consortium, study);
+            await consortium.ReadAndApproveAsync(site, study, "Dr Steward");
+            await DoAsync("study", "watch", study, "--at", consortium.Coordinator);
+            await DoAsync("study", "fetch", study, "--at", consortium.Coordinator, "--out", consortium.PathOf(study));
+            AssertShowsNoise(study);
+        }
+
+        void AssertShowsNoise(string results) => Assert.Matches(@"Differential privacy adds noise with a standard deviation of \d\.\d{3}",
+            StudyFiles.Read(consortium.PathOf(results))!.Findings.Accuracy!.Headline);
     }
 
     [Fact]

@@ -9,7 +9,7 @@ public sealed class ExactReleaseTests : DraftTests
     private DeployedConsortium consortium = null!;
 
     [Fact]
-    public async Task Totals_have_noise_after_a_withdrawal_a_small_difference_or_without_consent()
+    public async Task Totals_are_withheld_after_a_withdrawal_or_a_small_difference()
     {
         var study = Draft(new RandomConsortium(4) { Sizes = [50, 40, 3, 3, 3], HasOddHospitals = false });
         await using var running = new DeployedConsortium(study.File, Folder) { Hospitals = All, Processes = [] };
@@ -22,14 +22,6 @@ public sealed class ExactReleaseTests : DraftTests
         Assert.Contains("difference from those of small could expose", await ApproveAsync("fewer", All[..^1]));
         Assert.Equal(ExactObjection.Difference, (await FinishAsync("fewer")).Objection);
 
-        var policy = new SiteFolder(consortium.PlaceOf("h0")).Policy;
-        var starting = File.ReadAllText(policy);
-        File.WriteAllText(policy, starting.Replace("exact-totals, ", ""));
-        await ProposeAsync("unwilling");
-        Assert.Contains("policy does not allow exact ones", await ApproveAsync("unwilling", All));
-        Assert.Equal(ExactObjection.NoConsent, (await FinishAsync("unwilling")).Objection);
-        File.WriteAllText(policy, starting);
-
         // The same patients get exact totals again, until one withdraws after the first of them.
         var votes = WithdrawDuringTally();
         await ProposeAsync("again");
@@ -41,7 +33,7 @@ public sealed class ExactReleaseTests : DraftTests
         await ApproveAsync("later", All);
         var later = await FinishAsync("later");
         Assert.Equal(ExactObjection.Difference, later.Objection);
-        Assert.Equal(98, later.Patients);
+        Assert.Null(later.Flow);
 
         // One changed value counts like a patient, and a lost register like any difference.
         await ProposeAsync("unsigned");
@@ -74,7 +66,8 @@ public sealed class ExactReleaseTests : DraftTests
         await consortium.SimulateAsync(policy: "starting");
 
         var state = ReadLedger("fetched");
-        var exact = Assert.Single(state.Runs.Values, run => new TallyTotals(run.Masks!.Tally).HasExactOutcomes);
+        var exact = Assert.Single(state.Runs.Values, run => state.StudyOf(run.Run).Plan[run.Run.Strategy].Tally!.All
+            .Any(tally => tally.Use == TallyUse.Primary && new TallyTotals(run.Masks!.Tally)[tally.Name].Any(cell => cell != 0)));
         Assert.Equal(exact.Run.Strategy, StudyFiles.Read(consortium.PathOf("fetched"))!.Findings.AllFigures.Model);
         Assert.Equal(exact.Run.Strategy, StudyFiles.Read(consortium.PathOf("simulated"))!.Findings.AllFigures.Model);
         Assert.All(state.Runs.Keys, run => Assert.Equal(ReadTotals("fetched", run), ReadTotals("simulated", run)));
@@ -122,7 +115,7 @@ public sealed class ExactReleaseTests : DraftTests
             if (e is not RoundAggregated { Totals.Tally: { } totals })
                 return;
             if (totals.Any(total => total.Name == ExactVote.Name))
-                votes.Add(ExactVote.FindObjection(totals, PatientGroup.Development) is null);
+                votes.Add(ExactVote.FindObjection(new TallyTotals(totals)) is null);
             else if (cohorts.Require("all") is { Exclusions.IsEmpty: true } cohort)
                 cohorts.Save(cohort with { Exclusions = [new CohortExclusion("h1-7", "Dr h1", "withdrew", DateTimeOffset.UnixEpoch)] });
         };
@@ -151,13 +144,13 @@ public sealed class ExactReleaseTests : DraftTests
         return texts[0];
     }
 
-    private async Task<TalliedFigures> FinishAsync(string name)
+    private async Task<GroupFindings> FinishAsync(string name)
     {
         await DeployedConsortium.DoAsync("study", "watch", name, "--at", consortium.Coordinator);
         await DeployedConsortium.DoAsync("study", "fetch", name, "--at", consortium.Coordinator, "--out", consortium.PathOf(name));
         var state = ReadLedger(name);
         var study = state.Studies.Values.Single(known => known.Protocol.Study == name);
-        return StudyTally.Read(study, state.RunOf(study.Runs[0]))!.GetFigures(study.Protocol);
+        return StudyTally.Read(study, state.RunOf(study.Runs[0]))!.Evaluate(study.Protocol)[0].ReadFindings();
     }
 
     private FederationState ReadLedger(string results)

@@ -41,17 +41,16 @@ public sealed class WithheldFigureTests : DraftTests
     }
 
     [Fact]
-    public async Task Where_noise_spoils_the_overall_C_index_of_external_hospitals_the_one_within_them_leads()
+    public async Task An_external_hospital_of_three_costs_the_others_their_own_figures_and_not_the_totals()
     {
-        // The hospital of three prevents exact totals.
         var findings = await SimulateAsync([50, 50, 50, 45, 3], "death,months",
             (_, i, age) => $"{Math.Min(1, i % 3)},{40 * Math.Exp((60 - age) / 20):0.0}", "--external", "h2", "h3", "h4");
 
-        Assert.Matches("^Within hospitals, on the 98 patients of 3 hospitals that did not train, .* reached C-index 0.[678]",
+        Assert.Matches("^On the 98 patients of 3 hospitals that did not train, .* reached C-index 0.[678]",
             Text(findings.GetProperty("accuracy"), "headline"));
-        Assert.Equal(JsonValueKind.Null, Figure(findings, "external").GetProperty("value").ValueKind);
+        Assert.Equal(JsonValueKind.Number, Figure(findings, "external").GetProperty("value").ValueKind);
         var page = File.ReadAllText(reportFile!);
-        Assert.Contains("There is no overall figure at the external hospitals.", page);
+        Assert.Contains(ExactRules.OwnFiguresWithheld, page);
         Assert.DoesNotContain("No external validation", page);
     }
 
@@ -65,7 +64,7 @@ public sealed class WithheldFigureTests : DraftTests
             _ => "early",
         }, "--external", "h2", "h3");
 
-        Assert.Equal(JsonValueKind.Null, Figure(findings, "external").GetProperty("value").ValueKind);
+        Assert.Equal(JsonValueKind.Number, Figure(findings, "external").GetProperty("value").ValueKind);
         var page = File.ReadAllText(reportFile!);
         Assert.Contains("Within hospitals, where rare classes weigh little", page);
         Assert.DoesNotContain("No external validation", page);

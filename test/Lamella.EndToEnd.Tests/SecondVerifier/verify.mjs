@@ -4,7 +4,7 @@
 import { createHash, createHmac, createPublicKey, verify } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 
-const statements = new Set(['study-approved', 'study-refused', 'change-requested', 'approval-revoked', 'head-seen', 'update-submitted', 'work-failed', 'model-scored',
+const statements = new Set(['study-approved', 'study-refused', 'change-requested', 'recipient-approved', 'approval-revoked', 'head-seen', 'update-submitted', 'work-failed', 'model-scored',
   'own-model-sent', 'own-models-tested', 'tiles-reviewed', 'tissue-reported']);
 const sha256 = (data) => createHash('sha256').update(data).digest();
 const tryTo = (action) => { try { return action(); } catch { return null; } };

@@ -41,7 +41,7 @@ public sealed class OmittedKeyTests : FolderTests
         var study = Study.Create(built, PathOf("data"));
 
         Assert.NotNull(study.Protocol.SecureAggregation);
-        Assert.Equal((3, 5), (study.Protocol.Analyses!.Version!.Value, study.Protocol.Reporting.MinimumCell));
+        Assert.Equal((4, 5), (study.Protocol.Analyses!.Version!.Value, study.Protocol.Reporting.MinimumCell));
         Assert.Equal(written.ProtocolSha256, study.ProtocolSha256);
         Assert.Equal(written.ProtocolSha256, study.With(protocol => protocol with { SecureAggregation = null }).ProtocolSha256);
     }
@@ -49,8 +49,10 @@ public sealed class OmittedKeyTests : FolderTests
     [Fact]
     public async Task A_folder_keeps_the_study_that_it_began_before_the_keys_had_defaults()
     {
-        var study = Load(Bare + "secureAggregation: {}\nanalyses: {version: 2}");
-        var begun = study.With(study.Begun!);
+        // Only a study on one computer can still begin with the totals of that time.
+        var text = Bare.Replace("seeded, testShare: 0.3", "cross-validation").Replace(", {id: south}, {id: west}", "");
+        var study = Load(text + "secureAggregation: {}\nanalyses: {version: 2}");
+        var begun = study.With(study.Begun[0]);
         var options = new SimulationOptions { Output = PathOf("results") };
         var first = await Simulation.Simulation.RunAsync(begun, options);
 

@@ -12,20 +12,28 @@ public sealed class ReleasedDraftTests
     [InlineData(ReleaseFolders.Sixth, "private", Traits = ["Tier", "long"])]
     [InlineData(ReleaseFolders.Latest, "drafted")]
     [InlineData(ReleaseFolders.Latest, "private")]
-    public async Task A_finished_study_keeps_its_totals_and_one_stopped_midway_ends_in_the_same_model(string release, string place)
+    public async Task A_finished_study_keeps_its_totals_and_one_stopped_midway_is_retired_unless_it_is_private(string release, string place)
     {
         using var folders = new ReleaseFolders(release);
         await using var federation = folders.Install(place);
         var stored = federation.ReadLedger();
         var events = new ConcurrentQueue<LedgerEvent>();
-        Assert.Single(stored.OpenRuns);
 
         await federation.StartAsync((e, _) => events.Enqueue(e));
         await FetchAsync(federation, "finished");
-        await FetchAsync(federation, "midway");
 
-        string[] ReadTotals(string results) => File.ReadAllLines(federation.PathOf(results, "totals.csv"));
+        // Today's file leaves out the totals that no hospital filled in.
+        string[] ReadTotals(string results) =>
+            [.. File.ReadLines(federation.PathOf(results, "totals.csv")).Where(row => !row.EndsWith(",0"))];
         Assert.Equal(ReadTotals("reported"), ReadTotals("now-finished"));
+        if (place != "private" || release != ReleaseFolders.Latest)
+        {
+            var refusal = await Assert.ThrowsAsync<InvalidOperationException>(() => FetchAsync(federation, "midway"));
+            Assert.Contains(RetiredStudies.UnfinishedTotals, refusal.Message);
+            return;
+        }
+
+        await FetchAsync(federation, "midway");
         Assert.Equal(ReadTotals("fetched").Length, ReadTotals("now-midway").Length);
         federation.AssertModelOfRelease("now-midway");
         var added = events.Skip((int)stored.Head.Index + 1);

@@ -206,7 +206,7 @@ public sealed class OwnModelComparerTests(ITestOutputHelper output)
                 var rivals = tables.Zip(scored, (table, own) => new RivalScores(table.Arm, own.Scores)).Skip(1).ToList();
                 var draws = new DrawSource(site.Id.Value, SHA256.HashData(Encoding.UTF8.GetBytes($"{draw}:{site.Id}")));
                 var measurer = new RivalFigures(Protocol, site.Id, scored[0], draws);
-                var figures = site.Role == SiteRole.Train ? measurer.MeasureAtTrainer(rivals) : measurer.MeasureAtTester(rivals, metric);
+                var figures = site.Role == SiteRole.Train ? measurer.MeasureAtTrainer(rivals) : measurer.MeasureAtTester(rivals);
                 run = run with
                 {
                     Scores = run.Scores.Add(new ModelScored(site.Id, 1, Head.Empty, id, ArmNames.Federated, "", patients, "", [metric])),

@@ -107,7 +107,7 @@ public sealed class PairedComparisonTests : FolderTests
     /// <summary>Gives a study the figure that its report has.</summary>
     private static ComparedFigure Describe(List<PredictionRow> rows, string? folder)
     {
-        var factor = TalliedFigures.GetVarianceFactor(Protocol, PatientGroup.Development);
+        var factor = Estimate.GetVarianceFactor(Protocol, PatientGroup.Development);
         var auc = PatientMetric.Measure(Protocol.Task, PredictionTable.Score(rows))! with { VarianceFactor = factor };
         var range = auc.GetMetricInterval();
         var figure = new ReportedFigure(FigureKind.Overall, "") { Value = auc.Value, Low = range.Low, High = range.High };

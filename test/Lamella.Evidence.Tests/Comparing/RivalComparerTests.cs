@@ -109,7 +109,7 @@ public sealed class RivalComparerTests(ITestOutputHelper output)
             double Score(double auc) =>
                 (outcome * Math.Sqrt(2) * Normal.InvCDF(0, 1, auc)) + common + (Math.Sqrt(1 - Shared) * random.NextGaussian());
 
-            rows.Add(ToRow(Binary, $"{patient}", outcome, (float)HeldOutDetails.ToProbability(Score(ModelAuc))));
+            rows.Add(ToRow(Binary, $"{patient}", outcome, (float)ScoreBins.ToProbability(Score(ModelAuc))));
             rival.Add(($"{patient}", Score(rivalAuc)));
         }
 
@@ -125,8 +125,8 @@ public sealed class RivalComparerTests(ITestOutputHelper output)
         for (var patient = 0; patient < 120; patient++)
         {
             var risk = random.NextGaussian();
-            var outcome = Convert.ToInt32(random.NextDouble() < HeldOutDetails.ToProbability(1.2 * risk));
-            rows.Add(ToRow(Binary, $"{patient}", outcome, (float)HeldOutDetails.ToProbability(risk + (0.5 * random.NextGaussian()))));
+            var outcome = Convert.ToInt32(random.NextDouble() < ScoreBins.ToProbability(1.2 * risk));
+            rows.Add(ToRow(Binary, $"{patient}", outcome, (float)ScoreBins.ToProbability(risk + (0.5 * random.NextGaussian()))));
             rival.Add(($"{patient}", Math.Exp(risk)));
         }
 

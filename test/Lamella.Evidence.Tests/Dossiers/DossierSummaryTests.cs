@@ -104,7 +104,7 @@ public sealed class DossierSummaryTests : IDisposable
         var external = training with { Hospital = training.Hospital! with { Site = new SiteId("river") } };
         var text = example.Write(external).Text;
 
-        Assert.All(["agree) and masks", "masked sums", "masked, until"], words => Assert.Equal(!isAlone, text.Contains(words)));
+        Assert.All(["exact counts and masks", "masked sums", "masked, until"], words => Assert.Equal(!isAlone, text.Contains(words)));
         Assert.Equal(isAlone, Opening(external).Contains("All members can read the hospital's totals"));
         Assert.Contains("can read a patient's outcome", Opening(external));
         Assert.DoesNotContain("totals of the test set", text);

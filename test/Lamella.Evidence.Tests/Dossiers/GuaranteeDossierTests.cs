@@ -36,7 +36,8 @@ public sealed class GuaranteeDossierTests : IDisposable
         var study = new MadeUpPrivateStudy(task, seed: 2, epsilon: 8);
         var patients = study.Draw(300);
         var outcomes = patients.CountBy(patient => task == "number" ? 0 : patient.Outcome).OrderBy(count => count.Key);
-        var forecast = study.Method.Report.Forecast(PatientGroup.Development, [.. outcomes.Select(count => (double)count.Value)]);
+        var forecast = PrivateReports.OfTraining(study.Method, PatientGroup.Development)
+            .Forecast([.. outcomes.Select(count => (double)count.Value)]);
         var state = new PrivateFit(study.Method).Try(patients, seed: 2);
 
         var widths = Enumerable.Range(0, 10).Select(_ => Measure(study.Report(state, patients).Overall!));

@@ -42,9 +42,9 @@ public sealed class CalibrationTests
     public void Below_all_predictions_a_decision_curve_is_that_of_treating_all()
     {
         // Nobody has a risk below 0.5: the lower range has 40 patients around 0.55.
-        ProbabilityRange[] ranges = [new(0, 0.6, 20, 20, 40 * 0.55), new(0.6, 1, 50, 10, 60 * 0.8)];
+        OutcomeRange[] ranges = [new(40, 20, 40 * 0.55) { End = 0.6 }, new(60, 50, 60 * 0.8) { Start = 0.6, End = 1 }];
 
-        var curve = BenefitCurve.Calculate(ranges, patients: 100).TakeWhile(point => point.X < 0.5).ToList();
+        var curve = new OutcomeTable(ranges, ranges).DrawNetBenefit().TakeWhile(point => point.X < 0.5).ToList();
 
         Assert.Equal(50, curve.Count);
         Assert.All(curve, point => Assert.Equal(0.7 - (0.3 * point.X / (1 - point.X)), point.Y, 1e-9));

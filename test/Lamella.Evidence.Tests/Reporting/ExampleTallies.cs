@@ -32,7 +32,11 @@ internal static class ExampleTallies
             var sums = new double[plan.Format.Count];
             foreach (var (_, group, patients, draws) in hospitals)
             {
-                var attempt = new AttemptOrder(1, hospitals.Count(other => other.Group == group), [], KeepsState: false) { Tally = totals };
+                var attempt = new AttemptOrder(1, hospitals.Count(other => other.Group == group), [], KeepsState: false)
+                {
+                    Tally = totals,
+                    Exact = new ExactOrder(Consents: true, Exposed: [], IsPrimary: true),
+                };
                 foreach (var (cell, value) in plan.Sum(round, patients, attempt, draws, "example", group).Index())
                     sums[cell] += value;
             }

@@ -21,6 +21,7 @@ internal static class SampleEvents
         new DataChecked(North, 1, Seen, Blob, "LML2001", 12),
         new StudyRefused(North, 1, Seen, Blob, "Dr B", "why"),
         new TissueReported(North, 1, Seen, Blob, TissueTurn.Signing),
+        new RecipientApproved(North, 1, Seen, Blob, new SiteId("lake"), "Dr B"),
         new ChangeRequested(North, 1, Seen, Blob, "Dr B", "why"),
         new ApprovalRevoked(North, 1, Seen, Blob, "Dr B", "why"),
         new HeadSeen(North, 1, Seen),

@@ -61,8 +61,8 @@ public sealed class SurvivalOverTimeTests
     {
         float[] scores = [.. Enumerable.Range(0, 90).Select(i => i / 100f)];
 
-        Assert.Equal([0.295, 0.595], RiskCuts.DivideEqually(scores, groups: 3));
-        Assert.Equal([0.5], RiskCuts.DivideEqually([0, 0, 0, 0, 1, 1], groups: 3));
+        Assert.Equal([0.295, 0.595], RiskDivision.DivideEqually(scores, groups: 3));
+        Assert.Equal([0.5], RiskDivision.DivideEqually([0, 0, 0, 0, 1, 1], groups: 3));
     }
 
     private static double ScoreOf(int i) => (i * 37 % 101 / 50.0) - 1;

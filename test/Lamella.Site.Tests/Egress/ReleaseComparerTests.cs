@@ -66,22 +66,12 @@ public sealed class ReleaseComparerTests
     }
 
     [Fact]
-    public void A_new_attempt_repeats_totals_only_for_the_same_patients_and_hospitals()
+    public void A_new_attempt_is_compared_like_another_study()
     {
         Assert.False(Conflicts(First with { Attempt = 2 }, First));
-        Assert.True(Conflicts(Release("first", 10..40) with { Attempt = 2 }, First));
-        Assert.True(Conflicts(First with { Attempt = 2 }, Add(First, 0)));
-    }
-
-    [Fact]
-    public void A_study_has_exact_tables_of_outcomes_once()
-    {
-        var primary = First with { Model = "network" };
-
-        Assert.False(Conflicts(primary, primary));
-        Assert.False(Conflicts(First, primary));
-        Assert.True(Conflicts(First with { Model = "regression" }, primary));
-        Assert.True(Conflicts(First with { Attempt = 2 }, primary));
+        Assert.False(Conflicts(Release("first", 10..40) with { Attempt = 2 }, First));
+        Assert.True(Conflicts(Release("first", 2..40) with { Attempt = 2 }, First));
+        Assert.True(Conflicts(First with { Attempt = 2 }, Add(First, 3)));
     }
 
     private static bool Conflicts(ExactRelease asked, params ExactRelease[] earlier) =>

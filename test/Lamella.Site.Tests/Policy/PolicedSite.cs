@@ -20,7 +20,7 @@ internal sealed class PolicedSite : IDisposable
             studies: [egress]
             purposes: [research]
             approval: {names: [Dr North, Dr Ost], accounts: [steward, officer], persons: {{persons}}}
-            metrics: [training-loss, test-metrics, analyses]
+            metrics: [training-loss, test-metrics, analyses, exact-totals]
             smallestCell: 5
             privacy: {agreement: Made-up agreement}
             updates:
@@ -65,7 +65,7 @@ internal sealed class PolicedSite : IDisposable
         Kind = StudyAnswerKind.Approve,
         By = "Dr North",
         Role = "data steward",
-        Metrics = [SiteMetrics.Analyses, SiteMetrics.TestMetrics, SiteMetrics.TrainingLoss],
+        Metrics = [SiteMetrics.Analyses, SiteMetrics.ExactTotals, SiteMetrics.TestMetrics, SiteMetrics.TrainingLoss],
         Cohort = "all",
     };
 

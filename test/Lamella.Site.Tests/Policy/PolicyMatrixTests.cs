@@ -20,7 +20,7 @@ public sealed class PolicyMatrixTests : FolderTests
         Purposes = ["research*"],
         Approvers = ["Dr North"],
         Accounts = ["steward"],
-        Metrics = [SiteMetrics.TrainingLoss, SiteMetrics.TestMetrics, SiteMetrics.Analyses],
+        Metrics = [SiteMetrics.TrainingLoss, SiteMetrics.TestMetrics, SiteMetrics.Analyses, SiteMetrics.ExactTotals],
         Agreement = "Agreement of 1 March",
         MinCellSize = 5,
         MinPatients = 20,
@@ -104,17 +104,13 @@ public sealed class PolicyMatrixTests : FolderTests
             PolicyRules.OfStudy(Wide, Hub, Study(Protocol with { Training = Protocol.Training with { ClassWeights = [1, weight] } })));
 
     [Fact]
-    public void A_policy_without_the_totals_refuses_a_study_unless_it_has_begun()
+    public void A_policy_without_the_totals_refuses_a_study()
     {
         var narrow = Wide with { Metrics = Wide.Metrics.Remove(SiteMetrics.Analyses) };
         var sites = Protocol.Sites.Select(site => site.Id).ToList();
         var ledger = new LedgerBuilder("test", sites);
         var study = ledger.Propose(Protocol, sites);
         Assert.Equal(["metrics: the study requires analyses"], PolicyRules.OfStudy(narrow, Hub, ledger.State.Studies[study]));
-
-        ledger.OpenRun(new RunId(study, Protocol.Strategies[0].Name, Protocol.Seeds[0]));
-
-        Assert.Empty(PolicyRules.OfStudy(narrow, Hub, ledger.State.Studies[study]));
     }
 
     [Fact]
@@ -176,7 +172,8 @@ public sealed class PolicyMatrixTests : FolderTests
     public void Figures_of_a_model_leave_where_the_policy_lists_them(string metrics, bool leaves)
     {
         File.WriteAllText(PathOf("policy.yaml"), $"{Agreed}coordinators: ['*']\nstudies: ['*']\npurposes: ['*']\n"
-            + $"approval: {{names: ['*'], accounts: ['*']}}\nmetrics: [analyses, {metrics}]\nupdates: {{minimumPatients: 1}}\n");
+            + $"approval: {{names: ['*'], accounts: ['*']}}\nmetrics: [analyses, exact-totals, {metrics}]\n"
+            + "updates: {minimumPatients: 1}\n");
         var (policies, study) = (new SitePolicies(PathOf("policy.yaml"), Hub, TimeProvider.System), Study(Protocol));
         var against = policies.GetBlockingReason(study,
             new ModelScored(Me, 1, new LedgerBuilder("test").State.Head, Run, ArmNames.Federated, Blob, 9, "", []));
@@ -192,7 +189,7 @@ public sealed class PolicyMatrixTests : FolderTests
     {
         File.WriteAllText(PathOf("policy.yaml"), Agreed
             + "coordinators: ['*']\nstudies: ['*']\npurposes: ['*']\napproval: {names: ['*'], accounts: "
-            + $"['*']}}\nmetrics: [analyses, {metrics}]\nsmallestCell: {smallestCell}\nupdates: {{minimumPatients: 1}}\n");
+            + $"['*']}}\nmetrics: [analyses, exact-totals, {metrics}]\nsmallestCell: {smallestCell}\nupdates: {{minimumPatients: 1}}\n");
         var (policies, study) = (new SitePolicies(PathOf("policy.yaml"), Hub, TimeProvider.System),
             Study(Protocol with { Reporting = new ReportingSpec { MinimumCell = 5 } }));
         var run = Run with { ProtocolSha256 = study.Study };

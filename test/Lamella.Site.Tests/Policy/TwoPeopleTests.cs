@@ -40,7 +40,8 @@ public sealed class TwoPeopleTests : IDisposable
     public void Two_who_approve_different_things_have_approved_neither()
     {
         Assert.False(Approve("Dr North", "steward"));
-        var narrower = PolicedSite.Approval(PolicedSite.Protocol) with { By = "Dr Ost", Metrics = [SiteMetrics.Analyses] };
+        ImmutableArray<string> totals = [SiteMetrics.Analyses, SiteMetrics.ExactTotals];
+        var narrower = PolicedSite.Approval(PolicedSite.Protocol) with { By = "Dr Ost", Metrics = totals };
         Assert.False(site.Answer(narrower, "officer"));
         Assert.Empty(site.Agent.Unsent);
     }

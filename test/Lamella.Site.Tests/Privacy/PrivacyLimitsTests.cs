@@ -55,7 +55,7 @@ public sealed class PrivacyLimitsTests
     }
 
     private static IEnumerable<Objection> Judge(SitePolicy policy, StudyProtocol study) =>
-        PrivacyLimits.OfMasks(policy, study).Append(PrivacyLimits.OfEpsilon(policy, study)).OfType<Objection>();
+        PrivacyLimits.OfMasks(policy, study).Append(PrivacyLimits.OfEpsilon(policy, study, study.MainSites[0])).OfType<Objection>();
 
     private static StudyProtocol Read(int sites, string[] settings)
     {

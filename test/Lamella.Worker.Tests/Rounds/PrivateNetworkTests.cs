@@ -15,7 +15,7 @@ public sealed class PrivateNetworkTests
         var study = new MadeUpNetworkStudy(task, seed: 1);
         var training = study.Draw(100);
         var honest = new PrivateFit(study.Method).Try(training, seed: 1);
-        var totals = study.Report(honest, training, study.Draw(60, isHeldOut: true)).Tally.Totals;
+        var totals = study.Report(honest, training, study.Draw(60, isHeldOut: true)).Estimates.Tally.Totals;
         var moves = new List<double>();
         for (var trial = 0; trial < 45; trial++)
         {
@@ -66,8 +66,8 @@ public sealed class PrivateNetworkTests
         var reported = study.Report(state, training, unseen);
 
         Assert.InRange(truth, least, 1);
-        Assert.Equal(truth, reported.Overall!.Value, 0.02);
-        Assert.InRange(reported.Details!.SlideTest!.Read(reported.Totals, reported.GetNoise, reported.Hospitals).Z, 4, 100);
+        Assert.Equal(truth, reported.Estimates.Overall!.Value, 0.02);
+        Assert.InRange(reported.ReadFindings().SlideTest!.Z, 4, 100);
     }
 
     [Theory]
@@ -81,7 +81,7 @@ public sealed class PrivateNetworkTests
             var training = study.Draw(300);
             var state = new PrivateFit(study.Method).Try(training, (ulong)seed);
             var reported = study.Report(state, training, study.Draw(300, isHeldOut: true));
-            return reported.Details!.SlideTest!.Read(reported.Totals, reported.GetNoise, reported.Hospitals).Z;
+            return reported.ReadFindings().SlideTest!.Z;
         });
 
         // The mean of six standard normal values is within 1 of 0 in 99 % of all cases.

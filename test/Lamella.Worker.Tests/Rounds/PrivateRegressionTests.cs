@@ -2,6 +2,9 @@ namespace Lamella.Worker.Tests;
 
 public sealed class PrivateRegressionTests
 {
+    private static GroupFindings Describe(GroupEstimates report) =>
+        new PrivateEvaluator(report, report.Plan.FindPrivate(report.Group)!).ReadFindings();
+
     private static readonly double[] Extremes = [0, 1e-30, -1, 3, 1e6, -3e38, 3e38, double.PositiveInfinity, double.NaN];
 
     private RandomStream random = new(1, "", "test", 0);
@@ -85,7 +88,7 @@ public sealed class PrivateRegressionTests
 
         Assert.InRange(truth, least, 1);
         Assert.Equal(truth, reported.Overall!.Value, 0.015);
-        Assert.InRange(study.Report(state, training).Clinical!.Value, 0.05, truth - 0.05);
+        Assert.InRange(Describe(study.Report(state, training)).Figures.Find(FigureKind.ClinicalModel)!.Value!.Value, 0.05, truth - 0.05);
         var row = Vectors.Widen(unseen[0].Row.Span);
         var released = Vectors.Dot(row, Vectors.Widen(state)) + state[row.Length * study.Protocol.Task.Outputs];
         Assert.Equal(study.Method.Schedule.Model.OpenOutputs(Vectors.Widen(state))(unseen[0])[0], released, 1e-4);
@@ -202,7 +205,7 @@ public sealed class PrivateRegressionTests
 
         var reports = Enumerable.Range(0, 10).Select(_ => study.Report(state, patients)).ToList();
 
-        Assert.All(reports, report => Assert.Equal(kind != "normal", report.HasOutliers));
+        Assert.All(reports, report => Assert.Equal(kind != "normal", Describe(report).Totals.HasOutliers));
         Assert.All(reports, report => Assert.InRange(exact, report.Overall!.GetInterval().Low, report.Overall.GetInterval().High));
     }
 

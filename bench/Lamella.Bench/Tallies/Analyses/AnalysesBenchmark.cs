@@ -29,7 +29,7 @@ internal sealed class AnalysesBenchmark : IBenchmark
     {
         var study = new TrialStudy(patients, times: patients.Exists(p => p.Time > 0) ? [1, 2, 3, 4, 5, 6, 7, 8] : null);
         var (plan, exact) = (study.Plan, TallyTrial.RunExactly(study.Tallies.All, study.Hospitals));
-        var draws = TallyTrial.Repeat(Draws, draw => TallyTrial.Run(study.Protocol, study.Hospitals, draw));
+        var draws = TallyTrial.Repeat(Draws, draw => TallyTrial.Run(study.Protocol, study.Hospitals, draw, TallyTrial.AsOtherModel));
         ROracle.Write(file, study, exact);
         var (oracle, fitted) = (ROracle.Ask("coefficients", file), plan.Adjusted!.Read(exact, varianceFactor: 2));
         yield return BenchmarkRow.AtMost($"{name}/coefficients", fitted.Zip(oracle, (a, b) => Math.Abs(a!.Value - b)).Max(), "error", 1e-4);

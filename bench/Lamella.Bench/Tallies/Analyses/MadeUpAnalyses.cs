@@ -29,8 +29,10 @@ internal sealed record MadeUpAnalyses(int Features)
     {
         var study = Run(seed);
         var figures = TallyTrial.Run(study.Protocol, study.Hospitals, seed);
-        var effects = new TalliedEffects(study.Protocol, figures.Totals, overlap ?? figures.VarianceFactor, Patients);
-        return (effects.ReadAdjusted()[0].Low > 1, effects.ReadLogRank()?.P < 0.05);
+        var factor = overlap ?? figures.VarianceFactor;
+        var adds = study.Plan.Adjusted!.Read(figures.Totals, factor)[0]?.GetInterval().Low > 0;
+        var risks = study.Plan.RiskGroups;
+        return (adds, risks?.Fit.ReadScoreTest(figures.Totals, factor) is { } test && EffectsReader.GetP(test, risks.Count - 1) < 0.05);
     }
 
     /// <summary>
@@ -40,11 +42,9 @@ internal sealed record MadeUpAnalyses(int Features)
     public (bool Score, bool Clinical, bool Share) Cover(int seed)
     {
         var study = Run(seed);
-        var figures = TallyTrial.Run(study.Protocol, study.Hospitals, seed);
+        var figures = TallyTrial.Run(study.Protocol, study.Hospitals, seed, TallyTrial.AsOtherModel);
         var many = study.Score(Draw(-1 - seed, Population), row => row / Hospitals % TrialStudy.Folds);
-        string[] needed = ["fold-score", "adjusted", "life-table", "risk-groups-patients", ConfusionCounts.Name];
-        var truth = TallyTrial.RunExactly(
-            study.Tallies.All.Where(tally => needed.Any(name => tally.Name.StartsWith(name, StringComparison.Ordinal))), many);
+        var truth = TallyTrial.RunExactly(study.Tallies.All, many);
         var (found, real) = (study.Plan.Adjusted!.Read(figures.Totals, figures.VarianceFactor), study.Plan.Adjusted.Read(truth, 1));
         bool Has(int term) => found[term]?.GetInterval() is var (low, high) && low <= real[term]!.Value && real[term]!.Value <= high;
         if (study.Plan.RiskGroups is { } groups)
@@ -55,7 +55,8 @@ internal sealed record MadeUpAnalyses(int Features)
         }
 
         var (calls, all) = (figures.Totals[ConfusionCounts.Name], truth[ConfusionCounts.Name]);
-        var share = new TalliedRates(figures).GetProportion(new NoisyCount(calls[3]), new NoisyCount(calls[2]))!;
+        var noise = figures.Totals.CountNoise;
+        var share = RateTables.GetShare(new NoisyCount(calls[3], noise), new NoisyCount(calls[2], noise), figures.VarianceFactor);
         var sensitivity = all[3] / (all[2] + all[3]);
         return (Has(0), Has(1), share.Low <= sensitivity && sensitivity <= share.High);
     }

@@ -66,6 +66,7 @@ internal sealed class TrialStudy
             Inputs = new InputSpec { Bags = new BagInput { Dimension = 1 } },
             Analyses = new AnalysesSpec
             {
+                Version = AnalysesSpec.NewestVersion,
                 Thresholds = times is null ? [0.5] : null,
                 AdjustFor = names,
                 Subgroups = [new SubgroupSpec { Variable = names[0], Cuts = [0] }],

@@ -41,15 +41,15 @@ internal sealed class SmallStudy
     public List<TalliedPatients> ListHospitals(int model) =>
         [.. patients.GroupBy(patient => patient.Hospital).Select(own => Describe([.. own], model))];
 
-    public TalliedFigures Tally(int model, bool isPrimary, bool consents = true) =>
+    public GroupEstimates Tally(int model, bool isPrimary, bool consents = true) =>
         TallyTrial.Run(Protocol, ListHospitals(model), seed, new ExactOrder(consents, Exposed: [], isPrimary));
 
     /// <summary>Sets a model's findings beside its predictions.</summary>
-    public ExactGroup Compare(int model, TalliedFigures figures)
+    public ExactGroup Compare(int model, GroupEstimates figures)
     {
-        var curves = new TalliedCurves(figures).Read(Protocol);
+        var curves = figures.Evaluate().ReadFindings().Curves;
         var group = new GroupFindings(figures.Group) { Curves = curves, Outcomes = [.. figures.Outcomes!] };
-        var effects = TalliedEffects.Read(Protocol, figures)!;
+        var effects = figures.Evaluate().ReadEffects()!;
         var rows = patients.ConvertAll(one =>
             new TestedPatient(one.Outcome, Protocol.Task is SurvivalTask ? one.Time : null, [.. Score(one.Risks[model])]));
         return new ExactGroup(ToJson(group), ToJson(effects), rows);
@@ -64,7 +64,7 @@ internal sealed class SmallStudy
         static Variable Code(string name) =>
             new() { Name = name, Type = VariableType.Code, Codes = ["0", "1"], KnownAt = KnownAt.Diagnosis };
 
-        var analyses = new AnalysesSpec { Version = AnalysesSpec.NewestVersion, Exact = true };
+        var analyses = new AnalysesSpec { Version = AnalysesSpec.NewestVersion };
         if (task is BinaryTask or SurvivalTask)
         {
             ImmutableArray<SubgroupSpec> subgroups = [new() { Variable = "age", Cuts = [60] }, new() { Variable = "node" }];

@@ -13,22 +13,24 @@ internal static class SubtractionAttack
     public static int CountIsolated(SmallStudy study, params int[] primary)
     {
         var equations = Enumerable.Range(0, SmallStudy.Models)
-            .SelectMany(model => ListEquations(study.Tally(model, primary.Contains(model)), study.ListHospitals(model)));
+            .SelectMany(model => ListEquations(study, model, primary.Contains(model)));
         var exact = Matrix<double>.Build.DenseOfRowArrays(equations.ToList());
         var parts = exact.Svd();
         var basis = parts.VT.SubMatrix(0, parts.S.Count(value => value > 1e-6), 0, exact.ColumnCount);
         return basis.ColumnNorms(2).Count(length => length > 1 - 1e-6);
     }
 
-    private static IEnumerable<double[]> ListEquations(TalliedFigures figures, List<TalliedPatients> hospitals)
+    private static IEnumerable<double[]> ListEquations(SmallStudy study, int model, bool isPrimary)
     {
+        var figures = study.Tally(model, isPrimary);
+        var hospitals = study.ListHospitals(model);
         var totals = figures.Totals;
-        var sent = figures.Plan.All.Where(tally => !tally.IsVote && tally.IsSent(totals.IsExact, totals.HasExactOutcomes));
+        var sent = figures.Plan.All.Where(tally => tally.IsSent(isPrimary));
 
         // These count the hospitals that have both outcomes, and their patients. They are no sums of outcomes, and taking them for one
         // would tell the attacker who a hospital's only positive patient is.
-        sent = sent.Where(tally => tally.Words.Length > 0 && tally is not { IsByHospital: true, ExactNoise: 0 });
-        foreach (var tally in sent.Where(tally => tally.GetNoise(totals) == 0))
+        sent = sent.Where(tally => tally.Words.Length > 0 && tally.SmallHospitalNoise is null);
+        foreach (var tally in sent.Where(tally => tally.Noise == 0))
         {
             var byPatient = hospitals.SelectMany(hospital => Differentiate(tally, hospital, totals)).ToList();
             for (var cell = 0; cell < tally.Cells; cell++)

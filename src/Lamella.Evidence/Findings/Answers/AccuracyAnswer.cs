@@ -43,7 +43,7 @@ internal sealed class AccuracyAnswer(ReportView view)
 
             paragraphs.Add([.. OutcomeText.Describe(protocol, group), .. meaning]);
             paragraphs.Add([.. DescribeTest(lead.Kind), .. DescribeWithin(lead), .. DescribeSingleInputs(group)]);
-            paragraphs.Add(group is null ? [] : new CalibrationText(protocol, group.Curves).Describe());
+            paragraphs.Add(group is null ? [] : new CalibrationText(protocol, group.Curves).Describe(group.Rescaling));
         }
 
         foreach (var other in known.Skip(1))
@@ -63,12 +63,23 @@ internal sealed class AccuracyAnswer(ReportView view)
     private string DescribeFigure(ReportedFigure figure)
     {
         var sentence = StateFigure(figure);
-        return IsOnlyWithin(figure) ? $"Within hospitals, {sentence}" : ReportFormat.Capital(sentence);
+        return IsOnlyWithin(figure) ? $"Within hospitals, {sentence}" : ReportFormat.Capital(sentence) + DescribeNoise(figure.Kind);
+    }
+
+    private bool IsPrivate(FigureKind kind) => view.FindGroup(kind)?.Totals.IsPrivate is true;
+
+    /// <summary>Gets a sentence after a space; empty for a figure without noise.</summary>
+    private string DescribeNoise(FigureKind kind)
+    {
+        if (view.FindGroup(kind)?.Totals.FigureNoise is not { } noise)
+            return "";
+        var source = IsPrivate(kind) ? "Differential privacy adds" : "Its sums add";
+        return $" {source} noise with a standard deviation of {noise:0.000}, which the interval includes.";
     }
 
     private string StateFigure(ReportedFigure figure)
     {
-        var patients = (protocol.IsPrivate ? "roughly " : "") + ReportFormat.Count(figure.Patients, "patient");
+        var patients = (IsPrivate(figure.Kind) ? "roughly " : "") + ReportFormat.Count(figure.Patients, "patient");
         var reached = $"reached {view.MetricName} {ReportFormat.ValueWithInterval(figure)}";
         var result = $"{ModelWords.NameByInputs(protocol)} {reached}{DescribeClasses(figure)}{DescribeDoubt(figure)}.";
         var whose = protocol.Setting.IfSeveral($" of {ReportFormat.Count(figure.Hospitals, "hospital")}");
@@ -96,7 +107,7 @@ internal sealed class AccuracyAnswer(ReportView view)
     private string DescribeMainPatients(int patients, HospitalShare hospitals)
     {
         if (protocol.IsPrivate)
-            return $"training patients (about {patients:#,0}) of {hospitals}";
+            return $"{(protocol.IsEvaluation ? "" : "training ")}patients (about {patients:#,0}) of {hospitals}";
 
         var whose = protocol.Setting.IfSeveral($" of {hospitals}");
         if (protocol.Split is CrossValidation { TestSet: true })
@@ -123,21 +134,16 @@ internal sealed class AccuracyAnswer(ReportView view)
     }
 
     /// <summary>Gets whether noise makes an interval wider than the way from guessing to a perfect model.</summary>
-    private bool IsMostlyNoise(ReportedFigure figure) => protocol.IsPrivate && figure.High - figure.Low > 1 - chance;
+    private bool IsMostlyNoise(ReportedFigure figure) => IsPrivate(figure.Kind) && figure.High - figure.Low > 1 - chance;
 
     /// <summary>Says how the patients of a figure were tested.</summary>
     private IEnumerable<string> DescribeTest(FigureKind kind)
     {
-        if (!protocol.IsPrivate)
-        {
-            const string OutOfFold = "In this cross-validation, each patient was tested by a model that had not seen them.";
-            return kind == FigureKind.Overall && protocol.Split is CrossValidation ? [OutOfFold] : [];
-        }
-
-        var noise = protocol.Task is RegressionTask
-            ? "Differential privacy adds noise to this figure, which its interval includes, and makes large errors count less."
-            : GuaranteeTexts.Noisy;
-        return kind == FigureKind.Overall ? [GuaranteeTexts.Testing, noise] : [noise];
+        const string OutOfFold = "In this cross-validation, each patient was tested by a model that had not seen them.";
+        if (kind == FigureKind.Overall && protocol.Split is CrossValidation)
+            yield return IsPrivate(kind) ? GuaranteeTexts.Testing : OutOfFold;
+        if (IsPrivate(kind) && protocol.Task is RegressionTask)
+            yield return "Differential privacy also makes large errors count less.";
     }
 
     private int CountExternal() => FigureList.ListExternalSites(protocol).Except(view.Course.AbsentHospitals).Count();
@@ -202,7 +208,7 @@ internal sealed class AccuracyAnswer(ReportView view)
             yield break;
         if (view.FindWithin(figure.Kind) is not { } within)
         {
-            if (view.FindGroup(figure.Kind) is not null && !protocol.IsPrivate)
+            if (view.FindGroup(figure.Kind) is not null && !IsPrivate(figure.Kind))
                 yield return "A figure within hospitals would need more patients of the same hospital who differ in outcome.";
             yield break;
         }

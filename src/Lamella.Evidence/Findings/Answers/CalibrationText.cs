@@ -45,9 +45,21 @@ internal sealed class CalibrationText(StudyProtocol protocol, PredictionCurves c
     public static string DescribePeriod(StudyProtocol protocol, ObservedExpected compared) =>
         compared.Time is { } time ? $"within {TimeUnit.Of(protocol).Describe(time)}" : "during follow-up";
 
+    public static string DescribeRescaling(Rescaling rescaling) =>
+        $"The released model is rescaled by the factor {rescaling.Factor:0.00}, and only held-out patients can test the result.";
+
     /// <summary>Gives the comparisons and the slope as sentences.</summary>
-    public IEnumerable<string> Describe()
+    /// <param name="rescaling">That which followed from these patients; null for none.</param>
+    public IEnumerable<string> Describe(Rescaling? rescaling)
     {
+        if (rescaling is not null)
+        {
+            if (curves.CalibrationSlope is { } before)
+                yield return $"Before rescaling, the {SlopeName} is {Show(before)}; 1 is ideal.";
+            yield return DescribeRescaling(rescaling);
+            yield break;
+        }
+
         foreach (var compared in curves.ObservedExpected)
             yield return Compare(compared);
         if (curves.CalibrationSlope is { } slope)
@@ -80,8 +92,21 @@ internal sealed class CalibrationText(StudyProtocol protocol, PredictionCurves c
     private static IEnumerable<GroupFindings> ListHardestFirst(ReportView view) =>
         view.Findings.Groups.Skip(1).Concat(view.Findings.Groups.Take(1));
 
-    private static CalibrationText Of(ReportView view, GroupFindings group) =>
-        new(view.Protocol, group.Curves, view.Findings.Groups.Length == 1 ? "" : $" {GroupWords.Of(group).Place}");
+    private static CalibrationText Of(ReportView view, GroupFindings group)
+    {
+        var place = view.Findings.Groups.Length == 1 ? "" : $" {GroupWords.Of(group).Place}";
+        if (group.Rescaling is not { Factor: var factor })
+            return new(view.Protocol, group.Curves, place);
+
+        // Rescaling has matched the outcomes in all, but not the events up to some time.
+        var slope = group.Curves.CalibrationSlope;
+        var left = group.Curves with
+        {
+            CalibrationSlope = MeanInterval.Create(slope?.Mean / factor, slope?.Low / factor, slope?.High / factor),
+            ObservedExpected = group.Curves.ObservedExpected.RemoveAll(compared => compared.Time is null),
+        };
+        return new(view.Protocol, left, $"{place} even after rescaling");
+    }
 
     /// <summary>Each further hospital is a further chance of a false warning, so a slope must be clear at 99 % too.</summary>
     private static IEnumerable<ReportWarning> Warn(ReportView view, HospitalFit fit)

@@ -32,10 +32,7 @@ internal static class ElsewhereAnswer
         const string Variance = "The variance of this paired difference follows from each patient\u2019s influence on all figures, so she "
             + "counts once.";
         if (!view.IsSimulated)
-        {
-            return $"{compared}, as far as they were sent. {Variance} Each hospital with at least {HiddenOutcomes.MinForOwnFigures} "
-                + "patients added noise to both, and the hospitals were weighted by their patients.";
-        }
+            return $"{compared}, as far as they were sent. {Variance} The hospitals were weighted by their patients.";
 
         return IsLeftOut(view)
             ? $"{compared}, of those that had trained on none of that fold. {Variance} It was doubled, as in a cross-validation."
@@ -111,7 +108,7 @@ internal static class ElsewhereAnswer
     private static string ExplainAbsence(ReportView view)
     {
         if (view.Figures.Elsewhere is not null && !view.IsSimulated)
-            return $"No external hospital has given such a figure. Each needs {HiddenOutcomes.MinForOwnFigures} patients for it.";
+            return "No external hospital has given such a figure.";
         if (view.Figures.Elsewhere is not null)
             return "The figure would describe a small group of external patients.";
 

@@ -8,7 +8,7 @@ internal sealed class HeldOutSlides(ReportFindings findings)
 {
     /// <summary>Gets the group that answers: one that refutes the slides, or else the first with a gain or a ratio.</summary>
     public GroupFindings? Group => findings.Groups.Skip(1).FirstOrDefault(group => FindGain(group)?.High < 0)
-        ?? findings.Groups.Skip(1).FirstOrDefault(group => FindGain(group) is not null)
+        ?? findings.Groups.Skip(1).FirstOrDefault(group => FindGain(group) is not null || group.SlideTest is not null)
         ?? findings.Groups.Skip(1).FirstOrDefault(group => FindRatio(group) is not null);
 
     /// <summary>Finds the figure of the model with slides minus that of the clinical data alone.</summary>
@@ -30,9 +30,11 @@ internal sealed class HeldOutSlides(ReportFindings findings)
         var gain = FindGain(Group);
         if (gain?.High < 0)
             return Restate(VerdictKind.Worse, $"No: {where}, the model with slides predicts worse than the clinical data alone.");
-        if (IsShown(gain) && isYes)
+
+        var isShown = IsShown(gain) || Group.SlideTest?.Z > Interval.Z95;
+        if (isShown && isYes)
             return Restate(VerdictKind.Better, $"Yes: {addition}, also {where}.");
-        if (IsShown(gain))
+        if (isShown)
             return Restate(VerdictKind.NotShown, $"The slides improve the prediction {where}, but the training patients do not show it.");
         if (!isYes)
             return ofTraining;

@@ -16,23 +16,33 @@ internal static class PrivateSlidesAnswer
             return Judge(view, tested);
 
         List<string> sentences = [.. DescribeClinical(view)];
-        sentences.Add(PrivateTally.HasFullReport(view.Protocol)
+        if (view.Protocol is { IsEvaluation: true, Analyses.SlideMirror: null })
+            return Untested(["The model\u2019s passport lacks what the test needs."]);
+
+        sentences.Add(PrivateReports.HasDetails(view.Protocol)
             ? $"There is no test of the difference: {PrivateCurves.DescribeNeed(view.Protocol.Task)}"
             : "The privacy budget pays for no test of the difference.");
-        return new ReportAnswer(SlidesAnswer.Question, "This study does not test whether the slides add.", sentences, VerdictKind.Unknown);
+        return Untested(sentences);
+
+        static ReportAnswer Untested(List<string> reasons) =>
+            new(SlidesAnswer.Question, "This study does not test whether the slides add.", reasons, VerdictKind.Unknown);
     }
+
+    public static string Describe(SlideTest test) =>
+        $"Among roughly {ReportFormat.Count(test.Patients, "held-out patient")}, the score test of the slides beside the clinical data "
+            + $"gave z = {test.Z:0.00;\u22120.00} ({ShowP(test)}), with the noise of differential privacy.";
+
+    private static string ShowP(SlideTest test) => ReportFormat.P(2 * Normal.CDF(0, 1, -Math.Abs(test.Z)));
 
     private static ReportAnswer Judge(ReportView view, GroupFindings group)
     {
         var test = group.SlideTest!;
         var place = GroupWords.Of(group).Place;
-        var p = ReportFormat.P(2 * Normal.CDF(0, 1, -Math.Abs(test.Z)));
-        var evidence = $"Among roughly {ReportFormat.Count(test.Patients, "held-out patient")}, the score test of the slides beside the "
-            + $"clinical data gave z = {test.Z:0.00} ({p}), with the noise of differential privacy.".Replace('-', '\u2212');
+        var evidence = Describe(test);
         if (test.Z > Interval.Z95)
         {
             var clinical = new AdjustmentText(view.Protocol, dropped: []).ClinicalData;
-            return new ReportAnswer(SlidesAnswer.Question, $"Yes: {place}, the slides tell more than {clinical}; {p}.",
+            return new ReportAnswer(SlidesAnswer.Question, $"Yes: {place}, the slides tell more than {clinical}; {ShowP(test)}.",
                 [evidence, $"The test does not measure how much the {view.MetricName} gains."], VerdictKind.Better);
         }
 

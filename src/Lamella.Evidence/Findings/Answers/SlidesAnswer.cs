@@ -124,6 +124,9 @@ internal sealed class SlidesAnswer(ReportView view)
 
     private string? DescribeHeldOut(GroupFindings group)
     {
+        if (group.SlideTest is { } test)
+            return PrivateSlidesAnswer.Describe(test);
+
         var subject = $"For the {GroupWords.Of(group).Name}";
         var ratio = ShowRatio(group);
         if (HeldOutSlides.FindGain(group) is not { } gain)

@@ -9,7 +9,7 @@ internal static class TileCountWarning
     private const int MinOfOutcome = 5;
 
     /// <summary>Reads the clearest association of any class, whether more or fewer tiles go with it; null without one.</summary>
-    public static ReportedFigure? Read(TalliedFigures totals, StudySetting setting)
+    public static ReportedFigure? Read(GroupEstimates totals, StudySetting setting)
     {
         if (totals.Plan.TileCount is not { } check || totals.Within is null)
             return null;
@@ -46,9 +46,9 @@ internal static class TileCountWarning
     }
 
     /// <summary>The variance of a figure is far too small if only a few patients have its outcome, and is nearly 0 for one.</summary>
-    private static bool IsRare(TalliedFigures totals, int output, int outputs)
+    private static bool IsRare(GroupEstimates totals, int output, int outputs)
     {
-        if (totals.Totals.Patients is null || totals.Outcomes is not { } outcomes)
+        if (totals.Outcomes is not { } outcomes)
             return false;
         return (outputs > 1 ? outcomes[output] : outcomes[1]) < MinOfOutcome;
     }

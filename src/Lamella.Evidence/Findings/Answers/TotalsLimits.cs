@@ -91,7 +91,7 @@ internal sealed class TotalsLimits(ReportView view)
                 + "each outcome, or equal shares. They still allow for the variance that was measured.";
         }
 
-        foreach (var noise in ExplainNoise())
+        foreach (var noise in groups.Select(group => group.Totals.Limit).OfType<string>().Distinct())
             yield return noise;
         yield return view.IsSimulated
             ? "All sites were simulated on one computer. The results cover the method and the data, not networks, firewalls or staff."
@@ -104,35 +104,5 @@ internal sealed class TotalsLimits(ReportView view)
         var first = strategies < protocol.Strategies.Length ? "the first of them" : "the first";
         if (strategies > 1)
             yield return $"{strategies} strategies were compared. The answer is about {view.Findings.Model}, {first} in the protocol.";
-    }
-
-    /// <summary>Explains the noise in each group whose totals might have been exact.</summary>
-    private IEnumerable<string> ExplainNoise()
-    {
-        var noisy = groups.Where(group => group.Objection is not null).ToList();
-        foreach (var alike in noisy.GroupBy(group => group.Objection))
-        {
-            var names = alike.Select(group => $"the {GroupWords.Of(group).Name}").ToList();
-            var where = names.Count == groups.Count(group => group.Totals.OnlySize is null) ? "" : $" of {ReportFormat.List(names)}";
-            var reason = alike.Key switch
-            {
-                ExactObjection.NoConsent => $"not every hospital has allowed exact totals ('{SiteMetrics.ExactTotals}' in its policy)",
-                ExactObjection.Difference => "the difference from earlier exact totals could have exposed a few patients",
-                _ => $"exact totals would have exposed a hospital with fewer than {protocol.Reporting.MinimumCell} patients",
-            };
-            yield return $"The counts{where} carry noise, because {reason}.";
-        }
-
-        if (!protocol.IsPrivate && (view.TallyPlan.Exact is null || noisy.Count > 0))
-        {
-            yield return "Figures over several hospitals carry a little noise that protects patients. Their intervals include it, but they "
-                + "can differ from the hospitals\u2019 own figures in the second decimal.";
-        }
-
-        if (groups.Any(group => group.Totals is { HidesOutcomes: true, OnlySize: null }))
-        {
-            yield return "Figures about held-out patients carry noise that hides their outcomes. Their intervals include it. In a small "
-                + "group, a figure can be several hundredths from the exact one, and a curve more than a tenth.";
-        }
     }
 }

@@ -1,7 +1,7 @@
 namespace Lamella.Evidence;
 
 /// <summary>Lists the figures that a study asks for, each with its hospitals and method, or with the reason for its absence.</summary>
-internal sealed class FigureList(ReportModel report)
+internal sealed class FigureList(ReportModel report, List<GroupEstimates> groups)
 {
     private readonly StudyProtocol protocol = report.Study;
     private readonly ModelFigures all = report.Figures;
@@ -59,6 +59,8 @@ internal sealed class FigureList(ReportModel report)
         var found = FindSummary(scope);
         var estimate = MeanInterval.Create(found?.Value, found?.Low, found?.High);
         var figure = Create(scope.Kind, found?.Hospitals, sites, found?.Patients, estimate);
+        if (estimate is null && FindAbsence(scope) is { } absence)
+            return figure with { Absence = absence };
         return found?.Withheld is { } reason ? figure with { Absence = $"Withheld: {reason}." } : figure;
     }
 
@@ -84,6 +86,13 @@ internal sealed class FigureList(ReportModel report)
             Sites = hospitals is null || hospitals == candidates.Count ? [.. candidates.Select(site => site.Value)] : null,
             Absence = estimate is null ? notes.DescribeAbsence(kind, hasOverall: FindSummary(PatientScope.Overall) is not null) : null,
         };
+
+    /// <summary>Finds why the totals of a scope's group are withheld; null if they are not.</summary>
+    private string? FindAbsence(PatientScope scope)
+    {
+        var ofMain = scope.Kind is FigureKind.Overall or FigureKind.WithinHospitals;
+        return (ofMain ? groups[0] : groups.Find(group => PatientScope.Of(group.Group) == scope))?.Absence;
+    }
 
     private ArmFigure? FindSummary(PatientScope scope) => all.Find(ArmId.Federated(report.Name), scope);
 }

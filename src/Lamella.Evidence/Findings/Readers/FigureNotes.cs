@@ -9,8 +9,7 @@ internal sealed class FigureNotes(StudyProtocol protocol, bool isLocal)
     private string Metric => ReportFormat.Metric(MetricSet.For(protocol.Task).Primary.Name);
 
     /// <summary>Gets how the patients of a figure are taken together.</summary>
-    private string Pooling => isLocal ? "from their predictions"
-        : protocol.Plan.Recipe.PermitsExactTotals ? "from masked totals" : "from totals with noise";
+    private string Pooling => isLocal ? "from their predictions" : "from masked totals";
 
     /// <summary>Says which patients a hospital needs for a model of its own.</summary>
     public static string DescribeOwnModel(StudyProtocol protocol) => $"{TallyRules.MinOwnPatients} training patients" + protocol.Task switch
@@ -50,6 +49,10 @@ internal sealed class FigureNotes(StudyProtocol protocol, bool isLocal)
             Hospitals = hospitals,
         };
 
+    /// <summary>Creates a metric of all patients of a group.</summary>
+    public ReportedFigure Create(FigureKind kind, Estimate metric, GroupEstimates group) =>
+        Create(kind, group.Hospitals, group.Patients, MeanInterval.OfMetric(metric));
+
     private string DescribeMethod(FigureKind kind, int hospitals)
     {
         var centring = DescribeCentring(protocol.Task);
@@ -58,7 +61,7 @@ internal sealed class FigureNotes(StudyProtocol protocol, bool isLocal)
         {
             FigureKind.Overall => $"{Metric} of all tested patients together, {Pooling}.",
             FigureKind.External when !protocol.AddedCohorts.IsEmpty => $"{Metric} of the external cohort, from its predictions.",
-            FigureKind.External when hospitals == 1 && !protocol.IsPrivate && !isLocal =>
+            FigureKind.External when hospitals == 1 && protocol.Plan.Tariff is null && !isLocal =>
                 $"{Metric} at the hospital that did not train: its own figure if it has one, and else {Pooling}.",
             FigureKind.External => $"{Metric} of the patients of the hospitals that did not train, {Pooling}.",
             FigureKind.TestSet when !protocol.Split.ReadsMarks => $"{Metric} of the patients whom secret lots held out, {Pooling}.",
@@ -124,19 +127,8 @@ internal sealed class FigureNotes(StudyProtocol protocol, bool isLocal)
 
     private string DescribeNeed(bool isHeldOut)
     {
-        var cell = ExactBins.GetSmallestCell(protocol);
-        if (!protocol.Plan.Recipe.PermitsExactTotals)
-        {
-            var ofGroup = isHeldOut ? $" {Tally.MinGroup} patients in all," : "";
-            var fewest = Math.Max(2, protocol.Reporting.MinimumCell);
-            return $"The figure needs at least {fewest} of them,{ofGroup} and enough to stand out from the noise that protects patients.";
-        }
-
-        var group = isHeldOut ? protocol.Plan.Groups.HeldOut[0] : PatientGroup.Development;
-        var needed = protocol.Plan.Methods[0].Tally!.CountNeeded(group);
         var inAll = isHeldOut ? $", and {Tally.MinGroup} patients in all" : "";
-        var withNoise = isHeldOut && protocol.Task is SurvivalTask ? $"{needed} or more" : $"about {needed}";
-        return $"The figure needs at least {cell} of them{inAll}. Totals with noise need {withNoise}.";
+        return $"The figure needs at least {ExactBins.GetSmallestCell(protocol)} of them{inAll}.";
     }
 
     private string DescribeAbsentOwnModels(bool hasOverall)

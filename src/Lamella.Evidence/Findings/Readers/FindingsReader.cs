@@ -4,7 +4,9 @@ namespace Lamella.Evidence;
 internal sealed class FindingsReader(ReportModel model)
 {
     private readonly StudyProtocol protocol = model.Protocol;
-    private readonly List<TalliedFigures> tallied = model.ListGroups();
+    private readonly List<IEvaluator> evaluators = model.ListGroups();
+
+    private List<GroupEstimates> Tallied => evaluators.ConvertAll(group => group.Estimates);
 
     /// <summary>Reads the record of a model, after <see cref="ModelComparer"/> has compared it with the others.</summary>
     public static ReportView Read(ReportModel model)
@@ -27,24 +29,24 @@ internal sealed class FindingsReader(ReportModel model)
             Slides = null,
             Warnings = [],
         };
-        record = tallied is [var main, ..] ? AddTotals(record, main) : StatusFindings.Add(record, model);
+        record = Tallied is [var main, ..] ? AddTotals(record, main) : StatusFindings.Add(record, model);
         return record with { ByHospital = new HospitalPatientsReader(model, record.Groups).Read() };
     }
 
-    private ReportFindings AddTotals(ReportFindings record, TalliedFigures main)
+    private ReportFindings AddTotals(ReportFindings record, GroupEstimates main)
     {
-        var figures = new FigureList(model).Read();
+        var figures = new FigureList(model, Tallied).Read();
         if (TileCountWarning.Read(main, protocol.Setting) is { } tiles)
             figures = figures.Add(tiles);
 
-        ImmutableArray<EffectFindings> effects = [.. tallied.Select(sums => TalliedEffects.Read(protocol, sums)).OfType<EffectFindings>()];
-        var groups = tallied.ConvertAll(sums => SurvivalSummary.Add(new GroupReader(model, sums).Read(figures), sums, effects, protocol));
+        var readers = evaluators.ConvertAll(evaluator => new GroupReader(model, evaluator));
+        var groups = readers.ConvertAll(reader => reader.Read(figures));
         var asksSampleSize = model.IsOneCohort && !protocol.IsEvaluation;
         return record with
         {
             Figures = figures.AddRange(ListSingleInputs(groups[0])),
             Groups = [.. groups],
-            Effects = effects,
+            Effects = [.. readers.Select(reader => reader.ReadEffects()).OfType<EffectFindings>()],
             Patients = CountAllPatients(),
             SampleSize = asksSampleSize && main.Overall is { } overall
                 ? SampleSizeAnswer.Read(overall, main.Patients, ReportFormat.Metric(model.Figures.Metric))
@@ -95,10 +97,10 @@ internal sealed class FindingsReader(ReportModel model)
     }
 
     private IEnumerable<SiteId> ListTalliedSites() =>
-        tallied.SelectMany(group => group.Tally.Hospitals).Select(hospital => hospital.Site).Distinct();
+        Tallied.SelectMany(group => group.Tally.Hospitals).Select(hospital => hospital.Site).Distinct();
 
     private IEnumerable<SiteId> ListUntallied() =>
-        tallied.Count == 0 ? [] : protocol.Sites.Select(site => site.Id).Except(ListTalliedSites());
+        Tallied.Count == 0 ? [] : protocol.Sites.Select(site => site.Id).Except(ListTalliedSites());
 
     private bool HasWorked(SiteId site) => model.Course.Deployment is not { } ledger
         || ledger.ScoringStatuses.Any(status => status.Site == site && status.ReportedModels > 0)
@@ -106,8 +108,8 @@ internal sealed class FindingsReader(ReportModel model)
 
     private int? CountAllPatients()
     {
-        if (!tallied[0].IsCountExact || ListUntallied().Any(HasWorked))
+        if (!Tallied.TrueForAll(group => group.IsCountExact) || ListUntallied().Any(HasWorked))
             return null;
-        return tallied.Sum(group => group.Patients + group.UnhiddenPatients);
+        return Tallied.Sum(group => group.Patients + group.UnhiddenPatients);
     }
 }

@@ -1,11 +1,12 @@
 namespace Lamella.Evidence;
 
-/// <summary>Reads the findings about one group of patients from its totals, in the same way for each group.</summary>
-internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
+/// <summary>Completes the findings about one group of patients with what the study's other models and figures say.</summary>
+internal sealed class GroupReader(ReportModel report, IEvaluator evaluator)
 {
     /// <summary>The smallest cell of a draft, which journals and registries commonly ask for.</summary>
     private const int MinStatedPatients = 5;
 
+    private readonly GroupEstimates totals = evaluator.Estimates;
     private readonly StudyProtocol protocol = report.Protocol;
     private readonly FigureNotes notes = new(report.Protocol, report.IsLocal);
 
@@ -14,79 +15,74 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
     {
         var isMain = totals.Group == protocol.Plan.Groups.Main;
         var overall = studyFigures.Find(isMain ? FigureKind.Overall : GroupWords.Of(totals.Group).Kind);
-        var curves = new TalliedCurves(totals).Read(protocol);
-        var group = new GroupFindings(totals.Group)
+        var group = evaluator.ReadFindings();
+        group = group with
         {
             IsOfAddedCohorts = totals.IsOfAddedCohorts,
-            Totals = DescribeTotals(),
-            Curves = curves with { Auc = AucOf(overall?.Value) },
+            Totals = Complete(group.Totals),
+            Rescaling = totals.Rescaling,
+            Curves = group.Curves with { Auc = AucOf(overall?.Value) },
         };
-        if (totals.Clinical is { } alone)
-        {
-            var part = new PartEstimate(alone, totals.Hospitals, totals.Patients);
-            return group with { Figures = [Describe(FigureKind.ClinicalModel, part)!] };
-        }
-
-        if (totals is PrivateFigures held)
-            return group with { SlideTest = PrivateEffects.ReadSlideTest(protocol, held) };
-
-        if (!totals.HasCharacteristics)
+        if (group.Flow is null)
             return group;
 
-        var clinical = report.Clinical?.ListGroups().First(figures => figures.Group == totals.Group);
+        var clinical = report.Clinical?.ListGroups().First(other => other.Estimates.Group == totals.Group);
         var figures = isMain ? SelectDetails(studyFigures) : DescribeDetails();
-        var clinicalWithin = totals.Tally.ClinicalWithin.ContainsKey(totals.Group) ? clinical?.Within : null;
-        var clinicalCurves = clinical is null ? null : ReadClinicalCurves(clinical);
         var outcomes = totals.Outcomes ?? [];
-        var hasSmallOutcome = outcomes.Any(count => count < protocol.Reporting.MinimumCell);
-        var counted = totals.HasExactCounts ? totals.ReadExactCharacteristics() : (ImmutableArray<CharacteristicRow>?)null;
-        var fits = totals.IsOfAddedCohorts ? report.CohortFits : new HospitalFits(protocol, totals).Read();
-        var isOneHospital = totals.Hospitals == 1 && !totals.IsOfAddedCohorts;
-        var byHospital = fits.IsEmpty || isOneHospital ? (ImmutableArray<HospitalFit>?)null : fits;
-        var byOutcome = isMain ? totals.ReadCharacteristicsByOutcome() : [];
-        var ofHospitals = totals.ReadCharacteristicsByHospital() is [_, ..] columns ? columns : (ImmutableArray<HospitalRows>?)null;
+        var clinicalWithin = totals.Tally.ClinicalWithin.ContainsKey(totals.Group) ? clinical?.Estimates.Within : null;
         return group with
         {
-            Figures = [.. figures.OfType<ReportedFigure>(), .. ListSingleInputs(clinical)],
+            Figures = [.. figures.OfType<ReportedFigure>(), .. ListSingleInputs(clinical?.Estimates)],
             ClinicalWithin = clinicalWithin?.Figure.Value,
-            Flow = ReadFlow(),
-            Outcomes = hasSmallOutcome ? [] : [.. outcomes],
-            MedianFollowUp = ReadFollowUp(),
-            Characteristics = totals.ReadCharacteristics(),
-            CountedCharacteristics = counted,
-            CharacteristicsByOutcome = byOutcome.Length > 1 ? byOutcome : null,
-            CharacteristicsByHospital = ofHospitals,
-            Objection = totals.Objection,
-            ClinicalCurves = clinicalCurves,
-            CalibrationByHospital = byHospital,
+            Outcomes = outcomes.Any(count => count < protocol.Reporting.MinimumCell) ? [] : [.. outcomes],
+            ClinicalCurves = clinical is null ? null : ReadClinicalCurves(clinical),
         };
+    }
+
+    /// <summary>Reads the ratios. The slides have one adjusted ratio: that of the summary, which accounts for all predictors.</summary>
+    public EffectFindings? ReadEffects()
+    {
+        var effects = evaluator.ReadEffects();
+        if (effects is not { HasSlideScore: true, Adjusted.IsEmpty: false } || totals.IsHeldOut || totals.Plan.SlideGain is null)
+            return effects;
+
+        var coefficient = new SlideGainReader(totals, ReportFormat.UsualLevel).ReadCoefficient();
+        var slides = effects.Alone[0] with { LogRatio = coefficient?.Value, StandardError = coefficient?.StandardError };
+        return effects with { Adjusted = effects.Adjusted.SetItem(0, slides), IsSlideScoreFullyAdjusted = true };
     }
 
     private static ReportedFigure?[] SelectDetails(ImmutableArray<ReportedFigure> figures) =>
         [figures.Find(FigureKind.WithinHospitals), figures.Find(FigureKind.MinusClinicalModel)];
 
-    private GroupTotals DescribeTotals()
+    private GroupTotals Complete(GroupTotals described)
     {
         var cell = protocol.Reporting.MinimumCell;
         var rarest = CountRarest();
         var isRare = rarest < StudyLimits.EnoughEvents;
         var isHidden = ShownCount.IsSmall(rarest ?? 0, MinStatedPatients) || totals.Outcomes?.Min() < cell;
-        return new GroupTotals
+        return described with
         {
             Hospitals = totals.Hospitals,
-            IsExact = totals.Totals.IsExact,
-            HasExactCounts = totals.HasExactCounts,
-            HidesOutcomes = totals.Totals.Hidden is not null,
-            CountNoise = totals.Totals.CountNoise,
-            SumNoise = totals.Totals.SumNoise,
             VarianceFactor = totals.VarianceFactor,
-            OnlySize = totals.HasOnlySize ? ShownCount.Hide([totals.Patients], cell)[0] : null,
+            FigureNoise = FindNoise(described.IsPrivate),
+            OnlySize = totals is { HasOnlySize: true, Absence: null } ? ShownCount.Hide([totals.Patients], cell)[0] : null,
             LacksSmallHospital = totals.UnhiddenPatients > 0 && !totals.HasOnlySize,
             AssumesShares = totals.Tally.AssumedShares.ContainsKey(totals.Group),
-            HasOutliers = totals.HasOutliers,
             HasRareOutcome = isRare,
             Rarest = isRare && !isHidden ? (int)Math.Round(rarest!.Value, MidpointRounding.AwayFromZero) : null,
         };
+    }
+
+    private double? FindNoise(bool isPrivate)
+    {
+        // Less would not change a figure's second decimal.
+        const double MinNoise = 0.005;
+        var isSigned = totals is { PrefersSigned: true, Group: PatientGroup.External, Hospitals: 1 };
+        if (totals.Overall is not { } figure || isSigned)
+            return null;
+
+        var noise = Math.Sqrt(figure.NoiseVariance);
+        return isPrivate || noise >= MinNoise ? Math.Ceiling(1000 * noise) / 1000 : null;
     }
 
     private double? CountRarest()
@@ -106,7 +102,7 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
     }
 
     /// <summary>Lists the figures of the clinical data alone and of the slides alone, where a study has the second.</summary>
-    private IEnumerable<ReportedFigure> ListSingleInputs(TalliedFigures? clinical)
+    private IEnumerable<ReportedFigure> ListSingleInputs(GroupEstimates? clinical)
     {
         var scope = PatientScope.Of(totals.Group);
         if (report.Figures.SlidesAlone.FirstOrDefault(figure => figure.Scope == scope) is not { } slides)
@@ -115,7 +111,7 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
         // A study with one model has only the simulation's small regression on the clinical variables.
         var shortcut = report.Figures.FindShortcut(ArmKind.ClinicalShortcut);
         if (clinical?.Overall is { } overall)
-            yield return Describe(FigureKind.ClinicalModel, new PartEstimate(overall, totals.Hospitals, totals.Patients))!;
+            yield return notes.Create(FigureKind.ClinicalModel, overall, totals);
         else if (shortcut is { Value: not null } && shortcut.Scope == scope)
             yield return Describe(FigureKind.ClinicalModel, shortcut);
         yield return Describe(FigureKind.SlidesAlone, slides);
@@ -127,53 +123,12 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
     private ReportedFigure? Describe(FigureKind kind, PartEstimate? part) =>
         part is null ? null : notes.Create(kind, part.Hospitals, part.Patients, MeanInterval.OfMetric(part.Figure));
 
-    private PredictionCurves ReadClinicalCurves(TalliedFigures clinical)
+    private PredictionCurves ReadClinicalCurves(IEvaluator clinical)
     {
         var model = report.Figures.Models.First(result => result.Name == report.Clinical!.Protocol.Strategies[0].Name);
         var auc = model.Find(PatientScope.Of(totals.Group))?.Value;
-        return new TalliedCurves(clinical).Read(report.Clinical!.Protocol) with { Auc = AucOf(auc) };
+        return clinical.ReadFindings().Curves with { Auc = AucOf(auc) };
     }
 
     private double? AucOf(double? metric) => report.Figures.Metric == MetricNames.Auc ? metric : null;
-
-    private double? ReadFollowUp()
-    {
-        if (totals.Plan.FollowUp is null)
-            return null;
-        if (totals.Totals.Patients is { } patients)
-            return PooledEffects.RoundMedian(LocalEffects.FindMedianFollowUp(patients.Scored), totals);
-
-        return totals.Plan.Exact?.Survival?.ReadFollowUp(totals.Totals) ?? totals.Plan.FollowUp.Read(totals.Totals, totals.Patients);
-    }
-
-    private double? HideSmall(double count)
-    {
-        var hides = totals.Totals.IsExact || totals.SmallestCell > 1;
-        return hides && ShownCount.IsSmall(count, protocol.Reporting.MinimumCell) ? null : count;
-    }
-
-    private FlowCounts ReadFlow()
-    {
-        var flow = totals.Plan.Cohort.ReadFlow(totals.Totals);
-        return new FlowCounts(
-            Hospitals: totals.Hospitals,
-            Analysed: totals.IsCountExact ? totals.Patients : Math.Round(flow.Included),
-            Tested: totals.Patients,
-            IsExact: totals.IsCountExact,
-            Excluded: [.. flow.Excluded.Select(group => new ExcludedCount(group.Reason, HideSmall(group.Patients)))],
-            CountNoise: totals.Totals.PlainCountNoise)
-        {
-            Slides = totals.Plan.Cohort.ReadSlides(totals.Totals)?.ToImmutableSortedDictionary(use => use.Key, use => HideSmall(use.Value)),
-            Corrections = ReadCorrections(),
-        };
-    }
-
-    private CorrectedSlides? ReadCorrections()
-    {
-        if (!CorrectionCounts.IsDeclared(protocol))
-            return null;
-
-        var (excluded, outlined) = CorrectionCounts.Read(totals.Totals);
-        return new CorrectedSlides(HideSmall(excluded), HideSmall(outlined));
-    }
 }

@@ -64,7 +64,7 @@ internal static class EffectsText
         else if (groups.Length > 1)
             text += " The same cut-offs divided the patients who only tested the model.";
         text += $" Survival was estimated by {method}, and compared by a log-rank test{view.Setting.IfSeveral(" stratified by hospital")}.";
-        if (groups[0].HasExactCurves && view.Findings.Groups.Any(group => group.Totals.HidesOutcomes))
+        if (groups[0].HasExactCurves && groups.Any(group => group is { HasExactCurves: false, Curves.IsEmpty: false }))
             text += $" Held-out patients got {Actuarial}.";
         if (groups.Any(group => group.Calibration is not null))
             text += " For calibration, each group\u2019s mean predicted survival at one time was compared with that estimate.";

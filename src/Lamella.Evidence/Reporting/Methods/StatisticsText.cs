@@ -23,7 +23,7 @@ internal sealed class StatisticsText(ReportView view)
     /// <summary>Gives the few sentences of the main methods.</summary>
     public string Summarise()
     {
-        var scopes = view.Setting.IfSeveral(protocol.IsPrivate ? ", over all hospitals" : ", over all hospitals and within hospitals");
+        var scopes = view.Setting.IfSeveral(totals.IsPrivate ? ", over all hospitals" : ", over all hospitals and within hospitals");
         var text = $"Performance was measured by the {view.MetricName} on test patients{scopes}. ";
         if (view.Setting is { IsJoint: true, IsTest: false } && protocol.Baselines.Local)
         {
@@ -37,10 +37,20 @@ internal sealed class StatisticsText(ReportView view)
     /// <summary>Gives the paragraphs of the supplement.</summary>
     public IEnumerable<string> Describe()
     {
-        if (protocol.IsPrivate)
+        const string Rescaled =
+            "The released model was rescaled by its out-of-fold calibration slope. The slope\u2019s logarithm was shrunk "
+            + "by its uncertainty, the factor was kept between 0.25 and 4, and the intercepts were fitted again.";
+        return view.Findings.Groups[0].Rescaling is null ? DescribeFigures() : DescribeFigures().Append(Rescaled);
+    }
+
+    private IEnumerable<string> DescribeFigures()
+    {
+        if (totals.IsPrivate)
             return [$"{MainResult}.", DescribePrivateFigures()];
+
+        string[] ofTesters = view.Findings.Groups.Any(group => group.Totals.IsPrivate) ? [DescribePrivateFigures()] : [];
         if (!view.IsLocal)
-            return [DescribeComparisons(), DescribeMaskedFigures(), .. DescribeRivals()];
+            return [DescribeComparisons(), DescribeMaskedFigures(), .. ofTesters, .. DescribeRivals()];
 
         var interval = protocol.Task is RegressionTask ? Jackknife : ScoreInterval;
         if (view.Setting.IsPooled)
@@ -49,8 +59,6 @@ internal sealed class StatisticsText(ReportView view)
             return [$"{MainResult}{Seed}.", interval];
         return [$"{MainResult}{Seed}. The predictions of all folds were taken together.", $"{interval} {Doubling}"];
     }
-
-    private bool HidesOutcomes => view.Findings.Groups.Any(group => group.Totals.HidesOutcomes);
 
     private IEnumerable<string> DescribeRivals()
     {
@@ -70,7 +78,6 @@ internal sealed class StatisticsText(ReportView view)
     private string SummariseIntervals()
     {
         const string Doubled = " Variances that depend on cross-validated scores were doubled";
-        const string Noise = "carried Gaussian noise to protect patients, and the intervals include it.";
         var isDoubled = totals.VarianceFactor > 1 && !protocol.IsPrivate;
         if (view.IsLocal)
         {
@@ -78,13 +85,7 @@ internal sealed class StatisticsText(ReportView view)
             return $"Figures were calculated from each patient\u2019s prediction.{doubled}";
         }
 
-        var exact = view.Findings.Groups.Where(group => group.IsExact).Select(group => $"the {GroupWords.Of(group).Name}").ToList();
-        var counts = exact.Count == 0 ? $"Counts and sums {Noise}"
-            : view.Findings.Groups.Any(group => group.Objection is not null)
-                ? $"Counts were exact in {ReportFormat.List(exact)}. The other totals {Noise}"
-                : $"Counts were exact. Sums for regressions {Noise}";
-        if (exact.Count > 0 && HidesOutcomes)
-            counts += " So did all sums that tie the outcomes of held-out patients to their scores.";
+        var counts = Join(group => group.Summary);
         return isDoubled ? $"{counts}{Doubled}." : counts;
     }
 
@@ -125,29 +126,11 @@ internal sealed class StatisticsText(ReportView view)
         var source = view.Setting.IsJoint
             ? "Figures, curves and tables over all hospitals follow from masked sums (federated evaluation)"
             : "Figures, curves and tables follow from sums over the patients";
-        var noise = totals.IsExact
-            ? ". Ranges of score and time were planned from a histogram with noise, and then counted exactly. Outcomes were counted in "
-                + $"ranges of at least {ExactBins.GetSmallestCell(protocol)} patients, and only for the primary model; other curves were "
-                + "fitted to a cosine series in the ranks. Sums for regressions and subgroups carried Gaussian noise of standard "
-                + $"deviation {totals.SumNoise:0.00}."
-            : $", to which the hospital{view.Setting.IfSeveral("s")} added Gaussian noise of standard deviation {totals.CountNoise:0.0} "
-                + $"on counts and {totals.SumNoise:0.00} on other sums.";
-        if (HidesOutcomes)
-            noise = totals.HidesOutcomes ? $". {DescribeHeldOut()}" : $"{noise} {DescribeHeldOut()}";
-
         var doubling = totals.VarianceFactor > 1 ? $" {Doubling}" : "";
         var minimum = protocol.Reporting.MinimumCell;
         var withheld = minimum > 1 ? $", and withheld it with fewer than {minimum} patients of an outcome" : "";
-        return $"{source}{noise} {DescribeOverall()}{doubling} The variance of the noise was added. Each hospital calculated its own "
-            + $"result on its own patients{withheld}.";
-    }
-
-    private string DescribeHeldOut()
-    {
-        var hidden = HiddenOutcomes.Of(protocol.Task);
-        var noises = Enum.GetValues<OutcomeSum>().Select(hidden.GetNoise).ToList();
-        return "Among held-out patients, outcomes were not counted exactly by score. Each sum that ties them to scores carried Gaussian "
-            + $"noise with a standard deviation of about {noises.Min()} to {noises.Max()}, and curves rest on few such sums.";
+        return $"{source}. {Join(group => group.Method)} {DescribeOverall()}{doubling} The variance of the noise was added. Each hospital "
+            + $"calculated its own result on its own patients{withheld}.";
     }
 
     private string DescribeOverall()
@@ -155,19 +138,20 @@ internal sealed class StatisticsText(ReportView view)
         if (protocol.Task is RegressionTask)
             return $"Outcomes and predictions were clipped at five declared spreads. {Jackknife}";
 
-        var table = totals.IsExact
-            ? $"Outcomes were tabulated by rank from {(HidesOutcomes ? "a cosine" : "such a")} series, and each patient"
-            : "Patients were counted by outcome and range of score, and each";
-        return $"{table} was then compared with that table, which removes the error of ranges and noise to the first order. "
-            + ScoreInterval;
+        return "Outcomes were tabulated by rank, and each patient was then compared with that table, which removes the error of ranges and "
+            + $"noise to the first order. {ScoreInterval}";
     }
+
+    /// <summary>Joins what the groups say about their totals, each sentence once.</summary>
+    private string Join(Func<GroupTotals, string?> describe) =>
+        string.Join(' ', view.Findings.Groups.Select(group => describe(group.Totals)).OfType<string>().Distinct());
 
     private string DescribePrivateFigures()
     {
         var variance = protocol.Task is RegressionTask ? "that of normal outcomes" : "that of Hanley and McNeil (1982)";
         if (protocol.Task is MulticlassTask)
             variance += " times K / (K \u2212 1) for K classes";
-        var doubled = protocol.Plan.Methods[0].TestsTrainingPatients ? ", doubled for training patients" : "";
+        var doubled = protocol.IsPrivate && protocol.Plan.Methods[0].TestsTrainingPatients ? ", doubled for training patients" : "";
         var text = "Each figure is a one-step estimate: a rough value from noisy sums, plus the noisy sum of the patients\u2019 influences "
             + $"on it. Its variance over patients is {variance}{doubled}, and the variance of the noise was added.";
         if (view.Findings.Groups.All(group => group.SlideTest is null))

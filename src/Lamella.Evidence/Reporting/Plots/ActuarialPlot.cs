@@ -14,7 +14,10 @@ internal sealed class ActuarialPlot(ReportView view, EffectFindings effects)
     private static readonly string[][] Kinds =
         [["federated", "local"], ["federated", "pooled", "local"], ["federated", "ensemble", "pooled", "local"]];
 
-    private readonly (int Count, ImmutableArray<double> Times) plan = view.TallyPlan.RiskLayout;
+    /// <summary>Private sums pay for two groups, and for fewer times.</summary>
+    private readonly (int Count, ImmutableArray<double> Times) plan = view.TallyPlan.FindPrivate(effects.Group) is { } sums
+        ? (PrivateSurvival.Groups, sums.Details!.Survival!.Times)
+        : (view.TallyPlan.Effects.RiskGroups!.Count, view.TallyPlan.Effects.RiskGroups.Times);
 
     public TimeUnit Unit { get; } = TimeUnit.Of(view.Protocol);
 

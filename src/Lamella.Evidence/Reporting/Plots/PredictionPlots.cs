@@ -33,7 +33,7 @@ internal static class PredictionPlots
         const string Meaning = ": patients treated rightly minus those treated without need, the latter weighted by the odds of the "
             + "threshold, as a share of all patients (Vickers and Elkin 2006). A model is useful at thresholds where it is above both "
             + "treating all (dashed) and treating none (0).";
-        var treatingAll = BenefitCurve.Thresholds.Select(t => new PlotPoint(t, TalliedRates.GetNetBenefit(positives, 1 - positives, 1, t)));
+        var treatingAll = OutcomeTable.Thresholds.Select(t => new PlotPoint(t, RateTables.GetNetBenefit(positives, 1 - positives, 1, t)));
         List<PlotCurve> all = [new("all", "all", [.. treatingAll]), .. Enumerable.Reverse(curves)];
         var greatest = Math.Max(0.01, all.SelectMany(curve => curve.Points).Max(point => point.Y));
         var benefits = new Interval(-greatest / 4, greatest * 1.05);

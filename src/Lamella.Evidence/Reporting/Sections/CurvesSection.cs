@@ -25,6 +25,8 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
     private string Subject =>
         group.Group == PatientGroup.Development ? $"the {view.Setting.Federated}model" : "the released model";
 
+    private string Before => group.Rescaling is null ? "" : " before rescaling";
+
     /// <summary>Gets the name of the model in a legend, which also says whom a figure is about if it stands alone.</summary>
     private string ModelName => view.Setting.Label + (idPrefix.Length == 0 ? "" : $", {GroupWords.Of(group).Name}");
 
@@ -35,15 +37,19 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
         if (curves.Absence is not null)
             return [El("p", Class("withheld"), curves.Absence)];
 
-        var introduction = El("p", DescribeSource());
+        var introduction = El("p", group.Totals.Source);
+        var rescaled = group.Rescaling is { } rescaling
+            ? El("p", $"The calibration below is that before rescaling. {CalibrationText.DescribeRescaling(rescaling)}")
+            : null;
         XElement?[] expected = [ExpectedTable.Build(view.Protocol, curves), ExpectedTable.BuildByHospital(view, group)];
-        return view.Protocol.Task switch
+        XElement?[] content = view.Protocol.Task switch
         {
             BinaryTask => [introduction, DrawTwoClasses(), .. expected, BuildCalibration(), BuildThresholds(), BuildCounts("Threshold")],
             MulticlassTask task => [introduction, .. BuildClasses(task), .. expected, BuildCalibration()],
             SurvivalTask => [DescribeFollowUp(), .. new SurvivalSection(view, view.Findings.EffectsOf(group.Group)).Build(), .. expected],
-            _ => [introduction, DrawNumbers(), .. expected],
+            RegressionTask => [introduction, DrawNumbers(), .. expected],
         };
+        return [content[0], rescaled, .. content[1..]];
     }
 
     private XElement? DrawCalibration(string id, ClassCurves ofClass, string subject)
@@ -52,7 +58,8 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
             return null;
 
         var plot = PredictionPlots.DrawCalibration(idPrefix + id, ofClass.Calibration, "Predicted probability", "Share that was positive");
-        return Figure(plot, El("b", "Calibration"), $" of {subject}: {ReportFormat.Count(ofClass.Calibration.Length, "group")} of patients "
+        var groups = ReportFormat.Count(ofClass.Calibration.Length, "group");
+        return Figure(plot, El("b", $"Calibration{Before}"), $" of {subject}: {groups} of patients "
             + "by predicted probability, with 95 % intervals. On the dotted line, the predicted probability equals the observed share.");
     }
 
@@ -120,7 +127,7 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
         if (curves.Prevalence is null)
             return Table(Caption, ["Model", "Brier score"], rows.Select(row => row[..2]));
         var ideals = $" A slope of 1 is ideal, and so is a mean probability of {curves.Prevalence:0.00}, the observed share.";
-        return Table(Caption + ideals, ["Model", "Brier score", "Calibration slope", "Mean probability"], rows);
+        return Table(Caption + ideals, ["Model", "Brier score", $"Calibration slope{Before}", "Mean probability"], rows);
     }
 
     private XElement? BuildThresholds()
@@ -151,22 +158,6 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
 
         string[] heads = [head, "True positive", "False positive", "False negative", "True negative"];
         return rows.Count == 0 ? null : Table("The two-by-two tables behind these rates, in patients.", heads, rows);
-    }
-
-    private string DescribeSource()
-    {
-        if (view.IsExact)
-            return "These figures follow from each patient\u2019s prediction.";
-        if (view.IsLocal || group.IsOfAddedCohorts)
-            return $"These figures follow from the predictions, in ranges of score with at least {SmallestCell} patients.";
-        if (group.Totals is { HidesOutcomes: true, IsExact: true })
-            return "These figures follow from a few sums with noise, because exact ones could be solved for the patients\u2019 outcomes.";
-        if (curves.IsSmoothed)
-            return "The curves are smoothed, because a second exact table of outcomes could single out patients.";
-        if (group.IsExact)
-            return $"These figures follow from totals over all hospitals, in ranges of score with at least {SmallestCell} patients.";
-        return "No prediction for a single patient is needed for these figures. They follow from counts over all hospitals by range of "
-            + $"score, each with noise of about {curves.CountNoise:0.0}. Groups of fewer than {Tally.MinGroup} patients are left out.";
     }
 
     private string DescribeConfusion()

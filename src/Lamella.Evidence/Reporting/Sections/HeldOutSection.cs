@@ -7,7 +7,7 @@ internal static class HeldOutSection
     {
         var words = GroupWords.Of(group);
         var heading = $"The released model on the {words.Name}";
-        if (view.Protocol.IsPrivate)
+        if (group.Totals.IsPrivate)
             return Section(words.Key, heading, new PrivateCurvesSection(view, group).ListContent());
 
         if (group.Flow is not { } flow)

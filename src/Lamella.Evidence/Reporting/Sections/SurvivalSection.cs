@@ -6,11 +6,7 @@ internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
     private readonly string stratified = view.SettingOf(effects.Group).Stratified;
     private readonly TimeUnit unit = TimeUnit.Of(view.Protocol);
 
-    private int MinAtRisk => effects.HasExactCurves ? ExactBins.GetSmallestCell(view.Protocol) : MinNoisyAtRisk;
-
-    private int MinNoisyAtRisk => HiddenOutcomes.Find(view.Protocol, effects.Group) is null && !view.Protocol.IsPrivate
-        ? Tally.MinGroup
-        : RiskGroups.MinHeldOutAtRisk;
+    private int MinAtRisk => effects.MinAtRisk;
 
     public IEnumerable<XElement> Build()
     {
@@ -60,9 +56,11 @@ internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
         if (cuts.IsEmpty)
             return "";
 
-        var scores = ReportFormat.List([.. cuts.Select(cut => $"{cut:0.00##}".Replace('-', '\u2212'))]);
+        static string Show(ImmutableArray<double> scores) => ReportFormat.List([.. scores.Select(cut => $"{cut:0.00##;\u22120.00##}")]);
         var origin = effects.Group == PatientGroup.Development ? "on these patients" : "when the model was developed";
-        var text = $" The score is cut at {scores}, as fixed {origin}.";
+        var text = $" The score is cut at {Show(cuts)}, as fixed {origin}.";
+        if (view.Findings.Groups.First(group => group.Group == effects.Group).Rescaling is { } rescaling)
+            text += $" After rescaling, that is {Show(rescaling.ApplyToCuts(cuts))}.";
         foreach (var (name, patients) in effects.SmallGroups)
         {
             var count = patients?.ToString() ?? $"fewer than about {RiskGroups.MinHeldOutGroup}";

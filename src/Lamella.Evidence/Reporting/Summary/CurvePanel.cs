@@ -14,7 +14,7 @@ internal sealed class CurvePanel(ReportView view, GroupFindings group)
         SurvivalTask => "Survival by predicted risk",
         RegressionTask when group.Curves.Patients is not null => "One point for each patient",
         RegressionTask => "Means of groups, which scatter less than patients",
-        _ when view.Protocol.IsPrivate => "Coarse ROC curve, with more noise than the AUC",
+        _ when group.Totals.IsPrivate => "Coarse ROC curve, with more noise than the AUC",
         _ => "ROC curve",
     };
 
@@ -70,7 +70,7 @@ internal sealed class CurvePanel(ReportView view, GroupFindings group)
         };
 
         // Curves can lie apart by chance, or because the hospitals differ.
-        var test = view.Protocol.IsPrivate ? ["Coarse curves,", "with noise"] : DescribeTest(effects!);
+        var test = group.Totals.IsPrivate ? ["Coarse curves,", "with noise"] : DescribeTest(effects!);
         var top = Top + 8 + ((curves.Count + 1) * LegendRow);
         var lines = test.Select((line, i) => Svg.Text(LegendLeft, top + (i * TestRow), line, "small"));
         var panel = Draw(frame, [.. DrawCurves(frame, curves), .. lines]);

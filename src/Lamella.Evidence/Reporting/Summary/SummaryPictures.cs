@@ -115,7 +115,7 @@ internal sealed class SummaryPictures(ReportView view)
             caption += " Exploratory.";
         if (tissue.Reviews.Any(review => review.IsAutomatic))
             caption += " A program named tiles.";
-        if (view.Protocol.Plan.Recipe.ExcludesTissueCounts)
+        if (view.Protocol.IsPrivate)
             caption += " Outside the privacy guarantee.";
         return Compose(caption, new ForestPlot("Excess among 100 decisive tiles", reference: 0).DrawPanel([.. rows]));
     }

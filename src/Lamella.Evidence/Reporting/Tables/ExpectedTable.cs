@@ -28,14 +28,10 @@ internal static class ExpectedTable
         if (group.CalibrationByHospital is not { } hospitals)
             return null;
 
-        var enough = protocol.Task is RegressionTask ? "" : ", and enough of them with and without the outcome";
-        var caption = $"Calibration at each external hospital that has {HiddenOutcomes.MinForOwnFigures} patients{enough}. The sums have "
-            + "noise, which the 95 % intervals include. A slope of 1 is ideal.";
-        if (group.IsOfAddedCohorts || view.IsLocal)
-            caption = $"Calibration in each cohort or hospital with {Tally.MinGroup} patients, with 95 % intervals. A slope of 1 is ideal.";
-
+        const string Caption =
+            "Calibration in each cohort or hospital that has enough patients, with 95 % intervals. A slope of 1 is ideal.";
         var rows = hospitals.SelectMany(hospital => hospital.ObservedExpected.Select(compared => BuildHospitalRow(hospital, compared)));
-        return Table(caption, ["Where", "Outcome", "Expected", "Observed", "Calibration slope"], rows);
+        return Table(Caption, ["Where", "Outcome", "Expected", "Observed", "Calibration slope"], rows);
 
         object?[] BuildHospitalRow(HospitalFit fit, ObservedExpected compared) =>
             [view.SiteName(fit.Site.Value), .. BuildRow(protocol, compared)[..3], BuildCell(fit.CalibrationSlope, ReportFormat.Value)];

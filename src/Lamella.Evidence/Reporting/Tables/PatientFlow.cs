@@ -18,7 +18,7 @@ internal sealed class PatientFlow(ReportView view, List<GroupFindings> groups)
     /// <summary>Builds the figure; null without counts. Where totals can be exact, external hospitals get one of their own.</summary>
     public static XElement? Build(ReportView view)
     {
-        var isSeparate = view.Protocol.Plan.Recipe.PermitsExactTotals;
+        var isSeparate = view.Protocol.Plan.HasExactTotals;
         var counted = view.Findings.Groups.Where(group => group.Flow is not null);
         var parts = counted.GroupBy(group => isSeparate && group.Group == PatientGroup.External);
         var figures = parts.Select(groups => new PatientFlow(view, [.. groups]).Build()).ToList();

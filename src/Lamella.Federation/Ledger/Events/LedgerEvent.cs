@@ -16,6 +16,7 @@ namespace Lamella.Federation;
 [JsonDerivedType(typeof(StudyApproved), "study-approved")]
 [JsonDerivedType(typeof(StudyRefused), "study-refused")]
 [JsonDerivedType(typeof(ChangeRequested), "change-requested")]
+[JsonDerivedType(typeof(RecipientApproved), "recipient-approved")]
 [JsonDerivedType(typeof(ApprovalRevoked), "approval-revoked")]
 [JsonDerivedType(typeof(DataChecked), "data-checked")]
 [JsonDerivedType(typeof(HeadSeen), "head-seen")]

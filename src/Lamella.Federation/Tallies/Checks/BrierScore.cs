@@ -9,14 +9,13 @@ internal static class BrierScore
     private const string Name = "brier";
 
     public static Tally Declare() =>
-        Tally.OfSums(Name, round: 0, cells: 2, "the squared error of the probability, and its square", Sum)
-            .WithExactNoise(Tally.SlightNoise).ServingCurves(OutcomeSum.Curve);
+        new(Name, Round: 0, Cells: 2, Tally.SlightNoise, "the squared error of the probability, and its square", Sum);
 
     public static Estimate Read(TallyTotals totals, int patients)
     {
         var mean = Math.Max(0, totals[Name][0] / patients);
         var varianceOfPatient = Math.Max(0, (totals[Name][1] / patients) - (mean * mean));
-        var noise = totals.GetNoise(OutcomeSum.Curve, totals.SlightNoise);
+        var noise = totals.GetNoise(Name, Tally.SlightNoise);
         return new Estimate(mean, varianceOfPatient / patients, Math.Pow(noise / patients, 2));
     }
 

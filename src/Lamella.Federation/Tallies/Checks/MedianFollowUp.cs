@@ -37,7 +37,7 @@ internal sealed class MedianFollowUp(ScoreBins bins)
         return null;
     }
 
-    private BinScale GetScale(TallyTotals totals) => bins.GetTimeScale(totals) with { Bins = Intervals };
+    private BinScale GetScale(TallyTotals totals) => bins.GetTimeScale(totals, Intervals);
 
     private double[] Count(TalliedPatients patients, TallyTotals earlier)
     {

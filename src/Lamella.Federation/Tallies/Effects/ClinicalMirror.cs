@@ -19,7 +19,7 @@ internal sealed class ClinicalMirror
     /// <summary>The variables that the protocol adjusts for although no model reads them. Their columns come first.</summary>
     private readonly List<Variable> extra;
 
-    private readonly int width;
+    private readonly int extraTerms, width;
 
     /// <param name="scores">The slide score of each output.</param>
     public ClinicalMirror(StudyProtocol model, ImmutableArray<FoldScale> scores)
@@ -28,7 +28,7 @@ internal sealed class ClinicalMirror
         analysed = model.Analyses!.ListVariables();
         var extraNames = (model.Analyses.AdjustFor ?? []).Except(model.Inputs.Clinical).ToList();
         extra = extraNames.ConvertAll(name => CodeLevels.Of(model, name).Variable);
-        var extraTerms = extra.SelectMany(ClinicalTerms.List).Count();
+        extraTerms = extra.SelectMany(ClinicalTerms.List).Count();
         var columns = CovariateLayout.Columns(model);
         width = Math.Min(MaxColumns, extraTerms + columns.Length);
         Variables = [.. model.Inputs.Clinical, .. extraNames];
@@ -58,9 +58,7 @@ internal sealed class ClinicalMirror
     /// <summary>Gets each patient's mirrored part, centred at the hospital.</summary>
     public double[] Predict(TalliedPatients patients, TallyTotals totals, int output)
     {
-        var equations = new NewtonStep([.. totals[NameOf(output)], .. totals[ColumnsName]], width);
-        var inverse = equations.Invert(Ridge) ?? equations.Invert(2 * Ridge);
-        var coefficients = inverse is null ? new double[width] : equations.Solve(inverse);
+        var coefficients = Solve(totals, output, skipped: 0);
         var mirrored = LeastSquares.Centre([.. ListRows(patients).Select(row => NewtonStep.Dot(row, coefficients))]);
 
         // The ridge leaves most of what a rare code explains, so the hospital fits that rest on its own patients.
@@ -69,7 +67,30 @@ internal sealed class ClinicalMirror
         return [.. mirrored.Zip(LeastSquares.Project(rest, rare), (common, ofRare) => common + ofRare)];
     }
 
+    /// <summary>Reads the coefficients of the model's own columns in the unit of its score, [outputs, columns].</summary>
+    /// <param name="factor">That of the model's <see cref="Rescaling"/>.</param>
+    public ImmutableArray<double> ReadCoefficients(TallyTotals totals, double factor)
+    {
+        const int Decimals = 4;
+        var coefficients = new List<double>();
+        foreach (var (output, score) in scores.Index())
+        {
+            var deviation = factor * (score.Restore(1, totals) - score.Restore(0, totals));
+            coefficients.AddRange(Solve(totals, output, extraTerms).Select(value => Math.Round(deviation * value, Decimals) + 0.0));
+        }
+
+        return [.. coefficients];
+    }
+
     private static string NameOf(int output) => $"mirror-{output + 1}";
+
+    /// <param name="skipped">The first columns that are left out.</param>
+    private double[] Solve(TallyTotals totals, int output, int skipped)
+    {
+        var equations = new NewtonStep([.. totals[NameOf(output)], .. totals[ColumnsName]], width).Skip(skipped);
+        var inverse = equations.Invert(Ridge) ?? equations.Invert(2 * Ridge);
+        return inverse is null ? new double[width - skipped] : equations.Solve(inverse);
+    }
 
     private double[] SumColumnProducts(TalliedPatients patients, TallyTotals earlier) =>
         LeastSquares.Sum(ListRows(patients), responses: new double[patients.Scored.Count], width)[width..];

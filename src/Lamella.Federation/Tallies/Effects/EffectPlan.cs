@@ -6,9 +6,6 @@ internal sealed class EffectPlan
     private readonly StudyProtocol model;
     private readonly ImmutableArray<string> analysedVariables;
 
-    /// <summary>The model's score, which divides the risk groups.</summary>
-    private readonly FoldScale modelScore;
-
     /// <summary>The score that gets a ratio: that of the slides, or else the model's.</summary>
     private readonly FoldScale ratioScore;
 
@@ -17,8 +14,7 @@ internal sealed class EffectPlan
         this.model = model;
         var analyses = model.Analyses!;
         analysedVariables = analyses.ListVariables();
-        modelScore = new FoldScale("fold-score", model, patients => patients.Scored.Scores);
-        ratioScore = NeedsSlideScores ? FoldScale.OfSlides(model, output: 0) : modelScore;
+        ratioScore = NeedsSlideScores ? FoldScale.OfSlides(model, output: 0) : FoldScale.OfModel(model);
 
         var covariates = (analyses.AdjustFor ?? []).Select(FindVariable).ToList();
         Alone = [.. CreateUnivariableFits(covariates)];
@@ -27,7 +23,7 @@ internal sealed class EffectPlan
 
         Subgroups = [.. (analyses.Subgroups ?? []).SelectMany(spec => Subgroup.List(model, spec, ratioScore, metrics))];
         if (model.Task is SurvivalTask)
-            RiskGroups = new RiskGroups(model, modelScore);
+            RiskGroups = new RiskGroups(model);
     }
 
     /// <summary>Gets whether ratios are about the part of the score that comes from the slides, and not about the whole score.</summary>
@@ -48,23 +44,15 @@ internal sealed class EffectPlan
 
     public IEnumerable<Tally> Declare()
     {
-        var scores = new List<FoldScale>();
-        if (RiskGroups is not null)
-            scores.Add(modelScore);
-        if (HasSlideScore || !Subgroups.IsEmpty)
-            scores.Add(ratioScore);
-
-        var tallies = scores.Distinct().SelectMany(score => score.Declare()).ToList();
-        tallies.AddRange(Alone.SelectMany(fit => fit.Declare()).Select(MarkAsRatio));
+        List<Tally> tallies = HasSlideScore || !Subgroups.IsEmpty ? [.. ratioScore.Declare()] : [];
+        tallies.AddRange(Alone.SelectMany(fit => fit.Declare()));
         if (Adjusted is not null)
-            tallies.AddRange(Adjusted.Declare().Select(MarkAsRatio));
+            tallies.AddRange(Adjusted.Declare());
         if (RiskGroups is not null)
             tallies.AddRange(RiskGroups.Declare());
-        tallies.AddRange(Subgroups.SelectMany(group => group.Declare()).Select(MarkAsRatio));
+        tallies.AddRange(Subgroups.SelectMany(group => group.Declare()));
         return tallies;
     }
-
-    private static Tally MarkAsRatio(Tally tally) => tally with { MinHeldOut = HiddenOutcomes.MinForRatios };
 
     private Variable FindVariable(string name) => CodeLevels.Of(model, name).Variable;
 

@@ -19,6 +19,8 @@ internal sealed class FoldScale(string name, StudyProtocol model, Func<TalliedPa
 
     private ScoreBins Bins => model.Plan.Methods[0].Tally!.Bins;
 
+    public static FoldScale OfModel(StudyProtocol model) => new("fold-score", model, patients => patients.Scored.Scores);
+
     /// <summary>Creates the scale of the slide score, or of that for one of several classes.</summary>
     public static FoldScale OfSlides(StudyProtocol model, int output)
     {

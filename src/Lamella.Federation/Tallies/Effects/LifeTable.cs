@@ -13,13 +13,12 @@ internal static class LifeTable
     /// <summary>
     /// Gets the survival at 0 and at each time, while enough patients are at risk. Counts stay as they are; only results are clipped.
     /// </summary>
-    /// <param name="counts">The censored patients and events in the interval up to each time, and then those after the last.</param>
-    /// <param name="missed">What the censored patients missed of each interval, beyond half of it.</param>
     /// <param name="noise">The standard deviation of each count.</param>
     /// <param name="varianceFactor">The factor on Greenwood's variance.</param>
-    public static List<SurvivalPoint> Read(ImmutableArray<double> times, ImmutableArray<(double Censored, double Events)> counts,
-        ImmutableArray<double> missed, double noise, double varianceFactor, int minAtRisk = Tally.MinGroup)
+    public static List<SurvivalPoint> Read(ImmutableArray<double> times, LifeCounts table, double noise, double varianceFactor,
+        int minAtRisk)
     {
+        var (counts, missed) = table;
         double CountAtRisk(int interval) => counts.Skip(interval).Sum(count => count.Censored + count.Events);
 
         List<SurvivalPoint> points = [new(Time: 0, CountAtRisk(0), Survival: 1, Low: 1, High: 1)];
@@ -85,6 +84,20 @@ internal static class LifeTable
             return variance;
         }
     }
+}
+
+/// <summary>The noisy counts of one risk group.</summary>
+/// <param name="Counts">The censored patients and events in the interval up to each time, and then those after the last.</param>
+/// <param name="Missed">What the censored patients missed of each interval, beyond half of it.</param>
+internal sealed record LifeCounts(ImmutableArray<(double Censored, double Events)> Counts, ImmutableArray<double> Missed)
+{
+    public double Censored => Counts.Sum(count => count.Censored);
+
+    public double Events => Counts.Sum(count => count.Events);
+
+    /// <summary>Adds the same amount to each cell of an outcome.</summary>
+    public LifeCounts Shift(double censored, double events) =>
+        this with { Counts = [.. Counts.Select(cell => (cell.Censored + censored, cell.Events + events))] };
 }
 
 /// <summary>The share of a group without the event at a time, with its 95 % interval.</summary>

@@ -8,6 +8,8 @@ namespace Lamella.Federation;
 /// <param name="width">The number of coefficients.</param>
 internal sealed class NewtonStep(ImmutableArray<double> cells, int width)
 {
+    public ImmutableArray<double> Cells => cells;
+
     public double[] Gradient => [.. cells.Take(width)];
 
     public static int CountCells(int width) => width + (width * (width + 1) / 2);
@@ -63,6 +65,13 @@ internal sealed class NewtonStep(ImmutableArray<double> cells, int width)
 
     /// <summary>Gets the step for only the first terms.</summary>
     public NewtonStep Take(int terms) => new([.. cells.Take(terms), .. cells.Skip(width).Take(CountCells(terms) - terms)], terms);
+
+    /// <summary>Gets the step without the first terms.</summary>
+    public NewtonStep Skip(int terms)
+    {
+        var information = GetInformation().Skip(terms).SelectMany((row, place) => row.Skip(terms).Take(place + 1));
+        return new NewtonStep([.. Gradient.Skip(terms), .. information], width - terms);
+    }
 
     /// <summary>Damps all terms but the first well above the noise, so that they may be constant or repeat each other.</summary>
     public NewtonStep DampNuisanceTerms() => Damp(3 * Tally.MinSignal * Tally.SumNoise, firstTerm: 1);

@@ -57,8 +57,10 @@ internal sealed class StratifiedFit(string name, StudyProtocol model, ImmutableA
     /// <summary>Gets whether so few patients stand behind the fit that nothing about them is shown.</summary>
     public bool IsSmall(TallyTotals totals)
     {
-        if (totals.Patients is not null)
+        // Only sums with noise have left a hospital.
+        if (totals.CountNoise == 0)
             return false;
+
 
         var (patients, events) = Count(totals);
         return patients < Tally.MinGroup || CountRarerOutcome(patients, events) < Math.Max(1, model.Reporting.MinimumCell);
@@ -71,9 +73,6 @@ internal sealed class StratifiedFit(string name, StudyProtocol model, ImmutableA
     /// <param name="varianceFactor">The factor on the sampling variance of a term that follows from the score.</param>
     public ImmutableArray<Estimate?> Read(TallyTotals totals, double varianceFactor)
     {
-        if (totals.Patients is not null && !HasNuisanceTerms)
-            return FitLocally(totals.Patients, totals, varianceFactor);
-
         var estimates = new Estimate?[terms.Length];
         if (IsSmall(totals) || !HasConverged(totals))
             return [.. estimates];
@@ -147,16 +146,12 @@ internal sealed class StratifiedFit(string name, StudyProtocol model, ImmutableA
     private IEnumerable<Tally> DeclareSteps()
     {
         yield return Tally.OfCounts(patientsName, FirstRound, cells: 2,
-            "1 at the outcome, in each small regression that includes the patient", CountOutcomes).Serving(OutcomeSum.Count);
+            "1 at the outcome, in each small regression that includes the patient", CountOutcomes);
         foreach (var step in Enumerable.Range(0, Steps))
         {
-            var sums = Tally.OfSums(NameOf(step), FirstRound + step, NewtonStep.CountCells(terms.Length),
+            yield return Tally.OfSums(NameOf(step), FirstRound + step, NewtonStep.CountCells(terms.Length),
                 $"a share in the gradient and the information of each such regression, in {Steps} steps",
                 (patients, earlier) => SumDerivatives(patients, earlier, step));
-
-            // The first step is the score test. The others, which give the ratios, repeat it with further noise to average.
-            var needed = step == 0 ? HiddenOutcomes.MinForCurves : HiddenOutcomes.MinForRatios;
-            yield return sums with { Kind = OutcomeSum.Difference, MinHeldOut = needed };
         }
     }
 
@@ -175,7 +170,9 @@ internal sealed class StratifiedFit(string name, StudyProtocol model, ImmutableA
         return model.Task is SurvivalTask ? stratum.DeriveCox() : stratum.DeriveLogistic();
     }
 
-    private ImmutableArray<Estimate?> FitLocally(TalliedPatients patients, TallyTotals totals, double varianceFactor)
+    /// <summary>Fits patients at hand until the steps have converged.</summary>
+    /// <inheritdoc cref="Read"/>
+    public ImmutableArray<Estimate?> Fit(TalliedPatients patients, TallyTotals totals, double varianceFactor)
     {
         var strata = patients.ListStrata().Select(stratum => ReadRows(stratum, totals)).ToList();
         double[] DeriveAll(double[] coefficients) => strata.Select(rows => Derive(rows, coefficients)).Aggregate(Vectors.Add);

@@ -24,6 +24,9 @@ internal sealed class Subgroup
 
     public Variable Variable { get; }
 
+    /// <summary>Gets its place among the subgroups of the variable.</summary>
+    public int Level => level;
+
     /// <summary>Gets the task's first metric within hospitals.</summary>
     public WithinFigure Figure { get; }
 

@@ -1,11 +1,11 @@
 namespace Lamella.Federation;
 
-/// <summary>
-/// The bins of a study that permits exact totals. Where a group's totals are exact, patients are placed by their rank in exactly counted
-/// ranges, and compared with a <see cref="SmoothTable"/>. Otherwise the group gets the noisy bins.
-/// </summary>
-internal sealed class ExactBins : ScoreBins
+/// <summary>Places patients by their rank in exactly counted ranges, and tallies a <see cref="SmoothTable"/> of their outcomes.</summary>
+internal sealed class ExactBins
 {
+    /// <summary>The round that fills the tables.</summary>
+    public const int TableRound = RangeTally.Round + 1;
+
     private const string OutcomesName = "outcomes", SeriesName = "rank-series", TimeRanksName = "time-ranks";
     private const string BeyondName = "time-beyond";
 
@@ -16,16 +16,20 @@ internal sealed class ExactBins : ScoreBins
 
     private readonly StudyProtocol model;
 
-    public ExactBins(StudyProtocol model)
-        : base(model)
+    public ExactBins(StudyProtocol model, ScoreBins scores)
     {
         this.model = model;
+        Scores = scores;
+        Ties = TiedTimes.Of(model);
         ScoreRanges = [.. Enumerable.Range(0, Tables).Select(CreateScoreRanges)];
         TimeRanges = new RangeTally("time-ranges", "time", MaxTimeRanges + AnalysesSpec.MaxTimes, ProposeTimes,
             patients => patients.Time.Select(time => (double)time));
     }
 
-    public override int TableRound => RangeTally.Round + 1;
+    public ScoreBins Scores { get; }
+
+    /// <inheritdoc cref="TiedTimes.Of"/>
+    public TiedTimes? Ties { get; }
 
     /// <summary>Gets the ranges of each output.</summary>
     public ImmutableArray<RangeTally> ScoreRanges { get; }
@@ -35,9 +39,13 @@ internal sealed class ExactBins : ScoreBins
     public int SmallestCell => GetSmallestCell(model);
 
     /// <summary>Gets the protocol's thresholds on the scale of the ranges.</summary>
-    public ImmutableArray<double> Thresholds => [.. (model.Analyses!.Thresholds ?? []).Select(cut => TransformScore((float)cut))];
+    public ImmutableArray<double> Thresholds => [.. (model.Analyses!.Thresholds ?? []).Select(cut => Scores.TransformScore((float)cut))];
 
     private int SeriesCells => SmoothTable.CountCells(IsSurvival);
+
+    private bool IsSurvival => model.Task is SurvivalTask;
+
+    private int Tables => Scores.Tables;
 
     private int Classes => Math.Max(2, Tables);
 
@@ -49,50 +57,42 @@ internal sealed class ExactBins : ScoreBins
     /// <summary>Reads the patients of each class, or without and with the event.</summary>
     public static int[] ReadOutcomes(TallyTotals totals) => [.. totals[OutcomesName].Select(count => (int)count)];
 
-    public override PairTable ReadTable(TallyTotals totals, TallyTotals scales, int output)
-    {
-        if (!totals.IsExact)
-            return base.ReadTable(totals, scales, output);
-        return CreateTable(totals).Read(ReadSeries(totals, output), CountEvents(totals, output));
-    }
+    public PairTable ReadTable(TallyTotals totals, int output) =>
+        CreateTable(totals).Read(ReadSeries(totals, output), CountEvents(totals, output));
 
     /// <summary>Estimates the patients with an output's class in neighbouring ranges of its score.</summary>
     public double[] EstimateEvents(TallyTotals totals, int output, IReadOnlyList<double> sizes) =>
         CreateTable(totals).Spread(ReadSeries(totals, output), CountEvents(totals, output), sizes);
 
-    public override IEnumerable<PairPoint> Place(ScoredPatients patients, TallyTotals totals, int output) =>
-        totals.IsExact ? Rank(patients, totals, output).Select(CreateTable(totals).Place) : base.Place(patients, totals, output);
+    /// <summary>Gets where the patients lie in the table of an output.</summary>
+    public IEnumerable<PairPoint> Place(ScoredPatients patients, TallyTotals totals, int output) =>
+        Rank(patients, totals, output).Select(CreateTable(totals).Place);
 
-    protected override IEnumerable<Tally> DeclareScales()
+    public IEnumerable<Tally> Declare()
     {
-        // All models must get the same ranges of time, or their differences would be narrower still.
-        var tallies = base.DeclareScales().Select(tally => tally with { IsAboutModel = tally.Name != Times }).ToList();
-        tallies.AddRange(ScoreRanges.SelectMany(ranges => ranges.Declare()));
-        if (!IsSurvival)
+        var tallies = ScoreRanges.SelectMany(ranges => ranges.Declare()).ToList();
+        if (IsSurvival)
+            tallies.AddRange(DeclareTimes().Select(tally => tally with { IsAboutModel = false }));
+        if (model.Task is RegressionTask)
             return tallies;
 
-        var histogram = Tally.OfCounts(TimeRanksName, round: 1, RankScale.Ranges, "1 at a narrow range of the time", CountTimes);
-        var beyond = Tally.OfExactCounts(BeyondName, round: 1, AnalysesSpec.MaxTimes, "1 at each stated time that has passed", CountBeyond);
-        var ofTime = TimeRanges.Declare().Prepend(beyond).Prepend(histogram);
-        tallies.AddRange(ofTime.Select(tally => tally with { Use = TallyUse.Exact, IsAboutModel = false }));
+        var words = $"a few cosines of the {(IsSurvival ? "ranks of the score and the time" : "rank of the score")}, by outcome";
+        tallies.Add(Tally.OfExactCounts(OutcomesName, round: 0, Classes, "1 at the outcome", CountOutcomes));
+        tallies.Add(Tally.OfSums(SeriesName, TableRound, Tables * SeriesCells, words, SumSeries));
         return tallies;
     }
 
-    protected override IEnumerable<Tally> DeclareTables()
-    {
-        foreach (var tally in base.DeclareTables())
-            yield return tally with { Use = TallyUse.WithNoise };
-        if (model.Task is RegressionTask)
-            yield break;
+    private IEnumerable<Tally> DeclareTimes() =>
+    [
+        Tally.OfCounts(TimeRanksName, round: 1, RankScale.Ranges, "1 at a narrow range of the time", CountTimes),
+        Tally.OfExactCounts(BeyondName, round: 1, AnalysesSpec.MaxTimes, "1 at each stated time that has passed", CountBeyond),
+        .. TimeRanges.Declare(),
+    ];
 
-        yield return Tally.OfExactCounts(OutcomesName, round: 0, Classes, "1 at the outcome", CountOutcomes);
+    /// <summary>Gets the outcome that an output predicts.</summary>
+    private int ClassOf(int output) => Tables > 1 ? output : 1;
 
-        var ranks = IsSurvival ? "ranks of the score and the time" : "rank of the score";
-        var series = Tally.OfSums(SeriesName, TableRound, Tables * SeriesCells, $"a few cosines of the {ranks}, by outcome", SumSeries);
-        yield return series with { Use = TallyUse.Exact, Kind = OutcomeSum.Curve };
-    }
-
-    private SmoothTable CreateTable(TallyTotals totals) => new(IsSurvival, CountPatients(totals), totals.Hidden);
+    private SmoothTable CreateTable(TallyTotals totals) => new(IsSurvival, ScoreBins.CountPatients(totals));
 
     private ImmutableArray<double> ReadSeries(TallyTotals totals, int output) =>
         totals[SeriesName].Slice(output * SeriesCells, SeriesCells);
@@ -104,11 +104,11 @@ internal sealed class ExactBins : ScoreBins
         "score",
         cells: MaxScoreRanges + AnalysesSpec.MaxThresholds,
         totals => ProposeScores(totals, output),
-        patients => TransformScores(patients, output));
+        patients => Scores.TransformScores(patients, output));
 
     private ProposedRanges ProposeScores(TallyTotals totals, int output)
     {
-        var scale = GetRankScale(totals, output, bins: 1);
+        var scale = Scores.GetRankScale(totals, output, bins: 1);
         var shares = ListShares(totals, groups: 1, MaxScoreRanges);
         return new ProposedRanges([.. shares.Select(scale.ValueAt)], Thresholds, scale.PlaceOf);
     }
@@ -117,8 +117,9 @@ internal sealed class ExactBins : ScoreBins
     {
         var groups = RiskGroups;
         var scale = new RankScale(GetFineTimeScale(totals), totals[TimeRanksName].AsSpan(), bins: 1);
-        var ends = ListShares(totals, groups.Count, MaxTimeRanges).Select(share => FirstTable.Short(RestoreTime(scale.ValueAt(share))));
-        return new ProposedRanges([.. ends.Where(end => end > 0)], groups.Times, time => scale.PlaceOf(TransformTime((float)time)))
+        var roots = ListShares(totals, groups.Count, MaxTimeRanges).Select(scale.ValueAt);
+        var ends = roots.Select(root => FirstTable.Short(Scores.RestoreTime(root))).Where(end => end > 0);
+        return new ProposedRanges([.. ends], groups.Times, time => scale.PlaceOf(Scores.TransformTime((float)time)))
         {
             IsClosedAbove = true,
             Cut = groups.Times.Where((_, stated) => totals[BeyondName][stated] == 0).Min(time => (double?)time),
@@ -129,11 +130,11 @@ internal sealed class ExactBins : ScoreBins
     private IEnumerable<double> ListShares(TallyTotals totals, int groups, int maxRanges)
     {
         var patientsOfRange = groups * Math.Max(UsualPatients, SmallestCell);
-        var ranges = Math.Clamp((int)CountPatients(totals) / patientsOfRange, 1, maxRanges);
+        var ranges = Math.Clamp((int)ScoreBins.CountPatients(totals) / patientsOfRange, 1, maxRanges);
         return Enumerable.Range(1, ranges - 1).Select(edge => (double)edge / ranges);
     }
 
-    private BinScale GetFineTimeScale(TallyTotals totals) => GetTimeScale(totals) with { Bins = RankScale.Ranges };
+    private BinScale GetFineTimeScale(TallyTotals totals) => Scores.GetTimeScale(totals, RankScale.Ranges);
 
     private IEnumerable<PairPoint> Rank(ScoredPatients patients, TallyTotals totals, int output)
     {
@@ -145,7 +146,7 @@ internal sealed class ExactBins : ScoreBins
     private double[] CountTimes(TalliedPatients patients, TallyTotals earlier)
     {
         var scale = GetFineTimeScale(earlier);
-        return Tally.Count(patients.Scored.Time.Select(time => (int)scale.PlaceOf(TransformTime(time))), RankScale.Ranges);
+        return Tally.Count(patients.Scored.Time.Select(time => (int)scale.PlaceOf(Scores.TransformTime(time))), RankScale.Ranges);
     }
 
     private double[] CountBeyond(TalliedPatients patients, TallyTotals earlier)

@@ -37,7 +37,7 @@ internal sealed class ExactCharacteristics
         [
             Tally.OfExactCounts(CodesName, round: 0, codes.Sum(code => code.Variable.Codes.Length), "1 at each code", CountCodes),
             Tally.OfExactCounts(KnownName, round: 0, numbers.Count, "1 at each number that is known", CountKnown),
-            sums with { Use = TallyUse.Exact, ExactNoise = Tally.SlightNoise },
+            sums.WithNoise(Tally.SlightNoise),
         ];
         foreach (var step in Enumerable.Range(0, QuartileSearch.Rounds))
         {

@@ -1,9 +1,9 @@
 namespace Lamella.Federation;
 
-/// <summary>Why a group's totals carry noise although the protocol permits exact ones.</summary>
+/// <summary>Why a group's exact totals are withheld.</summary>
 internal enum ExactObjection
 {
-    /// <summary>A hospital has not allowed exact totals.</summary>
+    /// <summary>A hospital's approval does not allow exact totals.</summary>
     NoConsent,
 
     /// <summary>A difference from earlier exact totals would expose a few patients.</summary>

@@ -22,14 +22,14 @@ internal sealed class ExactSurvival(SurvivalTask task, ExactBins bins, RiskGroup
 
         // With less noise than a count, the order would show the outcomes in a part of an interval.
         var order = Tally.OfCounts(OrderName, EventsRound + 1, Cells, "how early in that interval follow-up ends, by outcome", SumOrder);
-        yield return order with { Use = TallyUse.ExactOutcomes };
+        yield return order with { Use = TallyUse.Primary };
 
         // A model that was trained by a partial likelihood only ranks patients.
         if (task.TypicalTime is null)
             yield break;
 
         var predicted = Tally.OfSums(PredictedName, EventsRound, groups.Count, "the predicted survival, at the risk group", SumPredicted);
-        yield return predicted with { Use = TallyUse.ExactOutcomes, ExactNoise = Tally.SlightNoise };
+        yield return predicted with { Use = TallyUse.Primary, Noise = Tally.SlightNoise };
     }
 
     /// <summary>Reads the scores at which further risk groups begin: the counted borders nearest to equal shares.</summary>
@@ -71,7 +71,7 @@ internal sealed class ExactSurvival(SurvivalTask task, ExactBins bins, RiskGroup
     /// <summary>Reads the median follow-up from the exact tables; null without them, or if it lies beyond their end.</summary>
     public double? ReadFollowUp(TallyTotals totals)
     {
-        if (!totals.HasExactOutcomes)
+        if (!ExactTallies.IsOfPrimary(totals))
             return null;
 
         var tables = Read(totals);

@@ -1,22 +1,24 @@
 namespace Lamella.Federation;
 
 /// <summary>
-/// The tallies that a group adds when its totals are exact. Their rule is: plan with noise, count exactly, and tie an outcome to no group
-/// that is smaller than the smallest cell (docs/explanations/tally.md).
+/// The exact counts of a group. Their rule is: plan with noise, count exactly, and tie an outcome to no group that is smaller than the
+/// smallest cell (docs/explanations/tally.md).
 /// </summary>
 internal sealed class ExactTallies
 {
-    /// <summary>The round after that of the figure by which the primary model is chosen, counted without the vote.</summary>
+    /// <summary>The round in which the primary model's outcomes are counted, without the vote.</summary>
     public const int PrimaryRound = RangeTally.Round + 3;
 
     /// <summary>The tally that shows that the hospitals took the model for the primary one.</summary>
-    public const string PrimaryName = "primary";
+    private const string PrimaryName = "primary";
 
     private readonly EffectPlan effects;
 
-    public ExactTallies(StudyProtocol model, ExactBins bins, EffectPlan effects)
+    public ExactTallies(StudyProtocol model, ScoreBins scores, EffectPlan effects)
     {
+        var bins = new ExactBins(model, scores);
         this.effects = effects;
+        Bins = bins;
         Characteristics = new ExactCharacteristics(model, bins.SmallestCell);
         if (model.Task is MulticlassTask)
             Confusion = new ExactConfusion(model.Task.Outputs, bins.SmallestCell);
@@ -26,6 +28,8 @@ internal sealed class ExactTallies
             Ranges = new JoinedRanges(model, bins);
         Subgroups = new SubgroupCounts(effects.Subgroups, (IOutcomeCells?)Survival ?? Ranges!, bins.SmallestCell);
     }
+
+    public ExactBins Bins { get; }
 
     public ExactCharacteristics Characteristics { get; }
 
@@ -37,10 +41,12 @@ internal sealed class ExactTallies
 
     public SubgroupCounts Subgroups { get; }
 
-    /// <summary>Adds these tallies to the noisy ones. Those that depend on the choice of the primary model wait for it.</summary>
-    public List<Tally> Extend(List<Tally> noisy)
+    /// <summary>Gets whether a group's totals have counted outcomes by the model's score.</summary>
+    public static bool IsOfPrimary(TallyTotals totals) => totals.Find(PrimaryName) is [> 0];
+
+    public List<Tally> Declare()
     {
-        var tallies = noisy.ConvertAll(tally => tally.Use == TallyUse.NoisyOutcomes ? tally with { Round = PrimaryRound } : tally);
+        var tallies = Bins.Declare().ToList();
         tallies.Add(Tally.OfExactOutcomes(PrimaryName, PrimaryRound, cells: 1, words: "", (_, _) => [1]));
         tallies.AddRange(Characteristics.Declare());
         tallies.AddRange(Ranges?.Declare() ?? []);

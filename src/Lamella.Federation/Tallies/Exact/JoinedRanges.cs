@@ -18,27 +18,18 @@ internal sealed class JoinedRanges(StudyProtocol model, ExactBins bins) : IOutco
 
     public int EventsRound => ExactTallies.PrimaryRound;
 
-    /// <inheritdoc cref="ExactBins.Thresholds"/>
-    public ImmutableArray<double> Thresholds => bins.Thresholds;
-
     public IEnumerable<Tally> Declare()
     {
-        var predicted = Tally.OfSums(PredictedName, bins.TableRound, bins.Tables * Cells,
+        const int Round = ExactBins.TableRound;
+        yield return new Tally(PredictedName, Round, model.Task.Outputs * Cells, Tally.SlightNoise,
             "the prediction, at the range of the score", SumPredictions);
-        yield return predicted with { Use = TallyUse.Exact, ExactNoise = Tally.SlightNoise };
-
         if (model.Task is RegressionTask)
-        {
-            var measured = Tally.OfSums(MeasuredName, bins.TableRound, Cells, "the scaled outcome, at that range", SumOutcomes);
-            yield return measured.ServingCurves(OutcomeSum.Curve) with { Use = TallyUse.Exact };
-        }
+            yield return Tally.OfSums(MeasuredName, Round, Cells, "the scaled outcome, at that range", SumOutcomes);
         else if (model.Task is BinaryTask)
-        {
             yield return Tally.OfExactOutcomes(EventsName, EventsRound, Cells, "the outcome, at the range of the score", SumOutcomes);
-        }
     }
 
-    public bool HasExactEvents(TallyTotals totals) => model.Task is BinaryTask && totals.HasExactOutcomes;
+    public bool HasExactEvents(TallyTotals totals) => model.Task is BinaryTask && ExactTallies.IsOfPrimary(totals);
 
     /// <summary>Reads the ranges of an output, from the lowest score.</summary>
     public List<ScoreRange> Read(TallyTotals totals, int output)
@@ -98,7 +89,7 @@ internal sealed class JoinedRanges(StudyProtocol model, ExactBins bins) : IOutco
     private double[] SumPredictions(TalliedPatients patients, TallyTotals earlier)
     {
         var sums = new List<double>();
-        for (var output = 0; output < bins.Tables; output++)
+        for (var output = 0; output < model.Task.Outputs; output++)
             sums.AddRange(Sum(patients.Scored.GetScores(output), Assign(patients, earlier, output)));
         return [.. sums];
     }
@@ -110,7 +101,7 @@ internal sealed class JoinedRanges(StudyProtocol model, ExactBins bins) : IOutco
     {
         var sums = new double[Cells];
         foreach (var (value, range) in values.Zip(ranges))
-            sums[range] += model.Task is RegressionTask ? bins.Scale(value) : value;
+            sums[range] += model.Task is RegressionTask ? bins.Scores.Scale(value) : value;
         return sums;
     }
 }
@@ -119,15 +110,4 @@ internal sealed class JoinedRanges(StudyProtocol model, ExactBins bins) : IOutco
 /// <param name="Start">Its lowest logit or scaled prediction.</param>
 /// <param name="Predictions">The sum of their probabilities or scaled predictions.</param>
 /// <param name="Outcomes">Those with the class, or the sum of their scaled outcomes.</param>
-internal sealed record ScoreRange(double Start, int Patients, double Predictions, double Outcomes)
-{
-    /// <summary>Gets the patients without the class.</summary>
-    public double Others => Patients - Outcomes;
-
-    /// <summary>Joins neighbouring ranges, of which there may be none.</summary>
-    public static ScoreRange Join(List<ScoreRange> ranges) => new(
-        ranges.Count > 0 ? ranges[0].Start : double.PositiveInfinity,
-        ranges.Sum(range => range.Patients),
-        ranges.Sum(range => range.Predictions),
-        ranges.Sum(range => range.Outcomes));
-}
+internal sealed record ScoreRange(double Start, int Patients, double Predictions, double Outcomes);

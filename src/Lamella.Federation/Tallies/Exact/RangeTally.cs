@@ -17,9 +17,8 @@ internal sealed class RangeTally(string name, string noun, int cells, Func<Tally
         yield return Tally.OfExactCounts(name, Round, cells, $"1 at a range of the {noun}, without the outcome",
             (patients, earlier) => Sum(patients, earlier, (_, _) => 1));
 
-        var offsets = Tally.OfSums(offsetsName, Round, cells, "the place in that range",
+        yield return Tally.OfSums(offsetsName, Round, cells, "the place in that range",
             (patients, earlier) => Sum(patients, earlier, (ranges, value) => ranges.OffsetOf(value)));
-        yield return offsets with { Use = TallyUse.Exact };
     }
 
     public CountedRanges Read(TallyTotals totals)

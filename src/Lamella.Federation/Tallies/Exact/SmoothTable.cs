@@ -5,14 +5,15 @@ namespace Lamella.Federation;
 /// Among ranks u between 0 and 1, d events have the density <c>d + 2 sum(a_k cos(pi k u))</c>, where a_k sums <c>cos(pi k u)</c> over the
 /// events. No sum ties an outcome to a small group, and so every model can have such a table.
 /// </summary>
-internal sealed class SmoothTable(bool isSurvival, double patients, HiddenOutcomes? hidden)
+internal sealed class SmoothTable(bool isSurvival, double patients)
 {
-    private const int MaxTerms = 6;
+    public const int MaxTerms = 6;
 
     /// <summary>With more terms, a combination of them could single out a few patients.</summary>
     private const int PatientsPerTerm = 10;
 
-    private readonly int terms = (int)Math.Clamp(CountTerms(isSurvival, patients, hidden), 1, MaxTerms);
+    /// <summary>Survival has a sum for each pair of terms.</summary>
+    private readonly int terms = (int)Math.Clamp(isSurvival ? Math.Sqrt(patients) / 2 : patients / PatientsPerTerm, 1, MaxTerms);
 
     private int Bins => isSurvival ? 10 : 24;
 
@@ -78,13 +79,6 @@ internal sealed class SmoothTable(bool isSurvival, double patients, HiddenOutcom
         }
 
         return FittedEvents.ToTotal(estimates, sizes, events);
-    }
-
-    /// <summary>Survival has a sum for each pair of terms.</summary>
-    private static double CountTerms(bool isSurvival, double patients, HiddenOutcomes? hidden)
-    {
-        var usual = isSurvival ? Math.Sqrt(patients) / 2 : patients / PatientsPerTerm;
-        return hidden is null ? usual : Math.Min(usual, patients / hidden.PatientsPerTerm);
     }
 
     private static int IndexOfPair(int timeTerm, int scoreTerm) => ((2 + timeTerm) * MaxTerms) + scoreTerm;

@@ -29,7 +29,7 @@ internal sealed class SubgroupCounts(ImmutableArray<Subgroup> subgroups, IOutcom
     public (int[] Patients, int[]? Events) Read(TallyTotals totals, string name)
     {
         var variable = variables.First(levels => levels[0].Variable.Name == name);
-        var hasEvents = totals.HasExactOutcomes && AreConnected(variable, totals);
+        var hasEvents = ExactTallies.IsOfPrimary(totals) && AreConnected(variable, totals);
         return (ReadCounts("sizes"), hasEvents ? ReadCounts("events") : null);
 
         int[] ReadCounts(string part) => [.. totals[NameOf(variable, part)].Select(count => (int)count)];

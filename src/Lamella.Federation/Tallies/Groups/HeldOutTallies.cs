@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>
-/// Takes a model's tallies again for a held-out group. They start one round later, when the group's size is known, because the totals of
+/// Takes a model's tallies again for a held-out group. They start in a later round, when the group's size is known, because the totals of
 /// a few patients would describe each of them.
 /// </summary>
 internal sealed class HeldOutTallies(StudyProtocol model, PatientGroup group)
@@ -9,8 +9,6 @@ internal sealed class HeldOutTallies(StudyProtocol model, PatientGroup group)
     private const string SizeName = "size";
 
     private readonly string prefix = PrefixOf(group);
-    private readonly HiddenOutcomes? hidden = HiddenOutcomes.Find(model, group);
-
     /// <summary>Gets how the names of a group's totals begin.</summary>
     public static string PrefixOf(PatientGroup group) => group == PatientGroup.Development ? "" : $"{ScopeNames.Of(group)}:";
 
@@ -30,15 +28,15 @@ internal sealed class HeldOutTallies(StudyProtocol model, PatientGroup group)
     /// <summary>Gets whether any of a group's hospitals has patients, but fewer than the smallest cell.</summary>
     public static bool HasSmallHospitals(TallyTotals ofGroup) => ofGroup[SizeName][1] > ofGroup[SizeName][3];
 
-    public IEnumerable<Tally> Declare(IEnumerable<Tally> tallies)
+    public IEnumerable<Tally> Declare(IEnumerable<Tally> tallies, int firstRound = 1)
     {
         yield return new Tally(prefix + SizeName, Round: 0, Cells: 4, Noise: 0, Words: "", CountSize) { Group = group };
-        foreach (var tally in hidden?.Limit(tallies) ?? tallies)
+        foreach (var tally in tallies)
         {
             yield return tally with
             {
                 Name = prefix + tally.Name,
-                Round = tally.Round + 1,
+                Round = tally.Round + firstRound,
                 Group = group,
                 Sum = (patients, earlier) => SumIfLargeEnough(tally, patients, Select(earlier)),
             };
@@ -46,7 +44,7 @@ internal sealed class HeldOutTallies(StudyProtocol model, PatientGroup group)
     }
 
     /// <summary>Selects the group's totals, under the names that they have in any group.</summary>
-    public TallyTotals Select(TallyTotals totals) => totals.Below(prefix, hidden);
+    public TallyTotals Select(TallyTotals totals) => totals.Below(prefix);
 
     /// <summary>Of two hospitals, each can subtract its own part and read the other's.</summary>
     private static bool HidesSmallHospitals(TallyTotals ofGroup) => ofGroup[SizeName][1] >= SecureAggregationSpec.UsualMinSites;
@@ -64,8 +62,7 @@ internal sealed class HeldOutTallies(StudyProtocol model, PatientGroup group)
     {
         var size = ReadSize(ofGroup);
         var isExposed = IsSmall(patients) && !HidesSmallHospitals(ofGroup);
-        var needed = hidden is null ? Tally.MinGroup : tally.MinHeldOut;
-        if (size.Patients < needed || isExposed || patients.Scored.Count == 0)
+        if (size.Patients < Tally.MinGroup || isExposed || patients.Scored.Count == 0)
             return new double[tally.Cells];
         return tally.Sum(patients with { IsAlone = size.Hospitals == 1 }, ofGroup);
     }

@@ -26,6 +26,16 @@ internal sealed class PatientGroups
     /// <summary>Gets the held-out groups beside the main one.</summary>
     public ImmutableArray<PatientGroup> Further => HeldOut.Remove(Main);
 
+    /// <summary>Gets all groups, the main one first.</summary>
+    public ImmutableArray<PatientGroup> All => [Main, .. Further];
+
+    /// <summary>Gets the groups that send exact totals. The others have the guarantee.</summary>
+    public ImmutableArray<PatientGroup> Exact => All.RemoveAll(group => FindGuarantee(group) is not null);
+
+    /// <summary>Finds the differential privacy of a group's patients; null for none.</summary>
+    public PrivacySpec? FindGuarantee(PatientGroup group) =>
+        study.Plan.Guarantee ?? (group == PatientGroup.External ? study.ExternalPrivacy : null);
+
     /// <summary>Lists the hospitals that may have patients in a group. Only they add noise to its totals.</summary>
     public ImmutableArray<SiteId> ListSites(PatientGroup group)
     {
@@ -34,7 +44,7 @@ internal sealed class PatientGroups
         if (group == PatientGroup.External && !study.AddedCohorts.IsEmpty)
             return study.AddedCohorts;
         if (group == PatientGroup.New)
-            return study.Plan.Recipe.SummingSites;
+            return study.Plan.Recipe.SummingSites.RemoveAll(site => study.Plan.FindGuarantee(site) is not null);
         return [.. study.Sites.Where(site => study.Plan.Recipe.FindHeldOut(site) == group).Select(site => site.Id).Order()];
     }
 }

@@ -53,31 +53,29 @@ internal sealed class HeldOutDetails
         return Math.Clamp((measured - patient.Predicted[0]) / MaxError, -1, 1);
     }
 
-    public static double ToProbability(double logOdds) => 1 / (1 + Math.Exp(-logOdds));
+    /// <summary>Gets the observed minus the expected outcome of each output. Their length is at most <see cref="ExcessUnit"/>.</summary>
+    public static double[] GetResiduals(StudyProtocol model, ReportPatient patient)
+    {
+        if (model.Task is RegressionTask)
+            return [GetError(patient, TallyPlan.ScaleOf(model))];
+        if (model.Task is not SurvivalTask survival)
+            return [.. patient.Predicted.Select((logOdds, output) =>
+                (HasClass(patient, output) ? 1 : 0) - ScoreBins.ToProbability(logOdds))];
+
+        // Ending her follow-up early bounds her part, and its mean under a true model stays 0.
+        var expected = Math.Exp(patient.Predicted[0]) * patient.Time / survival.TypicalTime!.Value;
+        return [expected > MaxExpected ? -MaxExpected : patient.Outcome - expected];
+    }
 
     public IEnumerable<ReportSum> Declare()
     {
         var excess = new ReportSum(ExcessName, Round: 0, model.Task.Outputs, ExcessShare, "the observed minus the expected outcomes")
         {
-            Open = _ => GetExcess,
+            Open = _ => patient => Vectors.Multiply(GetResiduals(model, patient), 1 / ExcessUnit),
         };
         var table = Ranges?.Declare(TableShare) ?? [Survival!.DeclareTable(TableShare)];
-        return [excess, .. table, .. SlideTest?.Declare(SlidesShare) ?? []];
-    }
 
-    private double[] GetExcess(ReportPatient patient)
-    {
-        if (model.Task is RegressionTask)
-            return [GetError(patient, TallyPlan.ScaleOf(model))];
-
-        if (model.Task is not SurvivalTask)
-        {
-            var residuals = patient.Predicted.Select((logOdds, output) => (HasClass(patient, output) ? 1 : 0) - ToProbability(logOdds));
-            return Vectors.Multiply([.. residuals], 1 / ExcessUnit);
-        }
-
-        // Ending her follow-up early bounds her part, and its mean under a true model stays 0.
-        var expected = Math.Exp(patient.Predicted[0]) * patient.Time / TallyPlan.ScaleOf(model).Typical!.Value;
-        return [expected > MaxExpected ? -1 : (patient.Outcome - expected) / MaxExpected];
+        // A model that was trained by a partial likelihood expects no number of events.
+        return model.Task is SurvivalTask { TypicalTime: null } ? table : [excess, .. table, .. SlideTest?.Declare(SlidesShare) ?? []];
     }
 }

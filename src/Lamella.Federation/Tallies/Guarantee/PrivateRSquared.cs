@@ -49,7 +49,7 @@ internal sealed class PrivateRSquared(StudyProtocol model, bool isClinical) : Pr
 
     private readonly Variable outcome = TallyPlan.ScaleOf(model);
     private readonly bool countsOutliers = model.Analyses?.CountOutliers is true;
-    private readonly double mu = Math.Sqrt(model.Plan.Guarantee!.GetCost());
+    private readonly double mu = Math.Sqrt(model.Plan.Tariff!.UnitCost);
 
     /// <summary>The noise of the mean and the variance adds about a quarter.</summary>
     public override double UsualInfluence => 1.25 * UsualClip;

@@ -68,7 +68,7 @@ internal sealed class PrivateRanges
         var cells = new double[outputs * Count * 2];
         foreach (var (output, prediction) in patient.Predicted.Index())
         {
-            if (double.IsNaN(prediction))
+            if (!double.IsFinite(prediction))
                 continue;
 
             var hasClass = HeldOutDetails.HasClass(patient, output) ? 1.0 : 0;
@@ -84,7 +84,7 @@ internal sealed class PrivateRanges
     private double GetMeanPrediction(BinScale scale, int range)
     {
         var values = Enumerable.Range(0, Points).Select(point => scale.ValueAt(range + ((point + 0.5) / Points)));
-        return number is null ? values.Average(HeldOutDetails.ToProbability) : values.Average();
+        return number is null ? values.Average(ScoreBins.ToProbability) : values.Average();
     }
 
     private BinScale GetScale(TallyTotals totals, int output) => new(ReadCentre(totals, output), UsualDeviation * size.Read(totals), Count);

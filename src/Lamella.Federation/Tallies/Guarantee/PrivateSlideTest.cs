@@ -6,14 +6,14 @@ namespace Lamella.Federation;
 /// is 0 if the slides add nothing and either of the two is right.
 /// </summary>
 /// <remarks>
-/// Two cheap rounds first centre the residuals over the group, and the scores at each hospital. A model that only recognises a hospital
-/// with more events then adds nothing.
+/// Two cheap rounds first centre both factors, over the group and then at each hospital. A model that only recognises a hospital with more
+/// events then adds nothing: what remains is the product of two small errors.
 /// </remarks>
 internal sealed class PrivateSlideTest(StudyProtocol model)
 {
     private const string MeansName = "slides-means", HospitalsName = "slides-hospitals", ProductsName = "slides-products";
-    private const string Words = "whether the slides add to the clinical data";
-    private const string HospitalWords = "each hospital's held-out patients and their mean slide score";
+    public const string Words = "whether the slides add to the clinical data";
+    private const string HospitalWords = "each hospital's held-out patients and their mean residual and slide score";
     private const double MeansPart = 0.08, HospitalsPart = 0.2;
 
     /// <summary>Residuals and scores count up to these sizes.</summary>
@@ -31,10 +31,16 @@ internal sealed class PrivateSlideTest(StudyProtocol model)
     /// <summary>A vector with two parts gives each this length.</summary>
     private static readonly double Half = Math.Sqrt(0.5);
 
+    /// <summary>One with three parts gives each this length.</summary>
+    private static readonly double Third = Math.Sqrt(1.0 / 3);
+
     private readonly int outputs = model.Task.Outputs;
 
     /// <summary>The usual standard deviation of the hospitals' bounded mean residuals. A number's residuals are larger.</summary>
     private readonly double residualBetweenHospitals = model.Task is RegressionTask ? 0.3 : 0.2;
+
+    /// <summary>Gets the cells of a hospital: its patients, their residuals and their scores.</summary>
+    private int HospitalCells => 1 + (2 * outputs);
 
     public IEnumerable<ReportSum> Declare(double share)
     {
@@ -43,26 +49,26 @@ internal sealed class PrivateSlideTest(StudyProtocol model)
             Open = _ => patient =>
                 [.. Bound(patient.ClinicalResiduals, MaxResidual, Half), .. Bound(patient.Unexplained, MaxCentred, Half)],
         };
-        yield return new ReportSum(HospitalsName, Round: 1, model.Sites.Length * (1 + outputs), HospitalsPart * share, HospitalWords)
+        yield return new ReportSum(HospitalsName, Round: 1, model.Sites.Length * HospitalCells, HospitalsPart * share, HospitalWords)
         {
             Open = totals => patient =>
             {
-                var cells = new double[model.Sites.Length * (1 + outputs)];
-                double[] own = [Half, .. Bound(Subtract(patient.Unexplained, ReadMeanScores(totals)), MaxCentred, Half)];
-                own.CopyTo(cells, patient.Hospital * own.Length);
+                var cells = new double[model.Sites.Length * HospitalCells];
+                double[] own = [1, .. Centre(patient, totals)];
+                Vectors.Multiply(own, Third).CopyTo(cells, patient.Hospital * HospitalCells);
                 return cells;
             },
         };
 
         // Hospitals do not know the noise of all, so they assume that of two.
-        var hospitalNoise = Math.Sqrt(2) * BoundedSum.GetNoise(HospitalsPart * share, model.Plan.Guarantee!.GetCost());
+        var hospitalNoise = Math.Sqrt(2) * BoundedSum.GetNoise(HospitalsPart * share, model.Plan.Tariff!.UnitCost);
         yield return new ReportSum(ProductsName, Round: 2, Cells: 2, (1 - MeansPart - HospitalsPart) * share, Words)
         {
             Open = totals => patient =>
             {
-                var residuals = Subtract(Bound(patient.ClinicalResiduals, MaxResidual, 1), ReadMeans(totals)[..outputs]);
-                var scores = Subtract(patient.Unexplained, ReadHospitalScores(totals, patient.Hospital, hospitalNoise));
-                var product = Math.Clamp(Vectors.Dot(residuals, Bound(scores, MaxScore * Math.Sqrt(outputs), 1)), -1, 1);
+                var factors = Subtract(Centre(patient, totals), ReadHospitalMeans(totals, patient.Hospital, hospitalNoise));
+                var product = Vectors.Dot(factors.AsSpan(0, outputs), factors.AsSpan(outputs)) * MaxCentred / MaxScore;
+                product = Math.Clamp(product, -1, 1);
                 return [product / PairLength, product * product / 2 / PairLength];
             },
         };
@@ -95,17 +101,22 @@ internal sealed class PrivateSlideTest(StudyProtocol model)
     private static double[] ReadMeans(TallyTotals totals) =>
         Vectors.Multiply(totals[MeansName].AsSpan(), 1 / (Half * PrivateTally.ReadOutcomes(totals).Sum()));
 
-    private double[] ReadMeanScores(TallyTotals totals) => Vectors.Multiply(ReadMeans(totals).AsSpan(outputs), MaxCentred);
-
-    /// <summary>Estimates a hospital's mean scores. The smaller it is, the nearer they stay to those of the group.</summary>
-    private double[] ReadHospitalScores(TallyTotals totals, int hospital, double noise)
+    /// <summary>Gets a patient's residuals and then her scores, each centred over the group and at most 1 long.</summary>
+    private double[] Centre(ReportPatient patient, TallyTotals totals)
     {
-        var cells = totals[HospitalsName].AsSpan(hospital * (1 + outputs), 1 + outputs);
-        var patients = Math.Max(0, cells[0] / Half);
+        var means = ReadMeans(totals);
+        var residuals = Subtract(Bound(patient.ClinicalResiduals, MaxResidual, 1), means[..outputs]);
+        var scores = Subtract(patient.Unexplained, Vectors.Multiply(means.AsSpan(outputs), MaxCentred));
+        return [.. Vectors.Clip(residuals), .. Bound(scores, MaxCentred * Math.Sqrt(outputs), 1)];
+    }
+
+    /// <summary>Estimates a hospital's means of these. The smaller it is, the nearer they stay to 0.</summary>
+    private double[] ReadHospitalMeans(TallyTotals totals, int hospital, double noise)
+    {
+        var cells = totals[HospitalsName].AsSpan(hospital * HospitalCells, HospitalCells);
+        var patients = Math.Max(0, cells[0] / Third);
         var doubt = noise * MaxCentred / (Half * ScoreBetweenHospitals);
-        var means = ReadMeanScores(totals);
-        Vectors.AddMultiple(MaxCentred / Half * patients / ((patients * patients) + (doubt * doubt)), cells[1..], means);
-        return means;
+        return Vectors.Multiply(cells[1..], patients / Third / ((patients * patients) + (doubt * doubt)));
     }
 }
 

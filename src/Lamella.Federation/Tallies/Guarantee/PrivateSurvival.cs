@@ -15,16 +15,26 @@ internal sealed class PrivateSurvival(StudyProtocol model)
     /// <summary>Gets the ends of all intervals but the last, which is open.</summary>
     public ImmutableArray<double> Times { get; } = RiskGroups.GetUsualTimes(TallyPlan.ScaleOf(model), Intervals)[..^1];
 
-    /// <param name="training">The totals of the training patients.</param>
-    public static double ReadCut(TallyTotals training)
+    /// <summary>
+    /// Finds the score at which the group of high risk begins; null unless the training patients have summed it privately.
+    /// </summary>
+    /// <param name="all">The totals of all groups.</param>
+    public static double? FindCut(TallyTotals all)
     {
+        var training = PrivateTally.Select(all, PatientGroup.Development);
+        if (!training.Contains(CutName))
+            return null;
+
         var mean = Math.Clamp(training[CutName][0] / PrivateTally.ReadOutcomes(training).Sum(), -1, 1);
         return Math.Round(UsualScore + (MaxDistance * mean), 2);
     }
 
     /// <summary>Reads a risk group's patients in each interval. Noise can make the counts negative.</summary>
-    public static ImmutableArray<(double Censored, double Events)> ReadCounts(TallyTotals totals, int group) =>
-        [.. totals[TableName].Skip(group * Intervals * 2).Take(Intervals * 2).Chunk(2).Select(pair => (pair[0], pair[1]))];
+    public static LifeCounts ReadCounts(TallyTotals totals, int group)
+    {
+        var pairs = totals[TableName].Slice(group * Intervals * 2, Intervals * 2).Chunk(2);
+        return new LifeCounts([.. pairs.Select(pair => (pair[0], pair[1]))], Missed: [.. new double[Intervals - 1]]);
+    }
 
     /// <summary>Declares the sum of the training patients.</summary>
     public static ReportSum DeclareCut(double share) => new(CutName, Round: 0, Cells: 1, share, Words)
@@ -37,10 +47,11 @@ internal sealed class PrivateSurvival(StudyProtocol model)
     {
         Open = totals =>
         {
-            var cut = ReadCut(PrivateTally.Select(totals.Development!, PatientGroup.Development));
+            var cut = FindCut(totals.Development!);
             return patient =>
             {
-                var group = patient.Predicted[0] >= cut ? 1 : 0;
+                // Without such a cut-off, the patients are cut at their own centre.
+                var group = (cut is null ? patient.Model[0] >= 0 : patient.Predicted[0] >= cut) ? 1 : 0;
                 var interval = Times.Count(end => patient.Time > (float)end);
                 return Vectors.Indicate(Groups * Intervals * 2, (2 * ((group * Intervals) + interval)) + patient.Outcome);
             };

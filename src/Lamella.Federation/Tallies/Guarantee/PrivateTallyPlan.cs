@@ -3,34 +3,18 @@ namespace Lamella.Federation;
 /// <summary>The tallies under the guarantee: a few bounded sums for each group, which leave however few its patients are.</summary>
 internal sealed class PrivateTallyPlan : TallyPlan
 {
-    private readonly PrivateTally report;
+    private readonly Dictionary<PatientGroup, PrivateTally> groups;
 
     public PrivateTallyPlan(StudyProtocol model)
-        : base(model, new ScoreBins(model))
+        : base(model)
     {
-        report = ((PrivateTraining)model.Plan.Methods[0]).Report;
+        var method = (PrivateTraining)model.Plan.Methods[0];
+        var all = model.Plan.Groups.HeldOut.Prepend(PatientGroup.Development);
+        groups = all.ToDictionary(group => group, group => PrivateReports.OfTraining(method, group));
         Effects = new EffectPlan(model, Stratified) { RiskGroups = null };
     }
 
-    public override int MinHeldOutPatients => 0;
+    public override PrivateTally? FindPrivate(PatientGroup group) => groups.GetValueOrDefault(group);
 
-    public override (int Count, ImmutableArray<double> Times) RiskLayout => (PrivateSurvival.Groups, report.Details!.Survival!.Times);
-
-    protected override Protection Protection => Protection.DifferentialPrivacy;
-
-    public override int CountNeeded(PatientGroup group) => 0;
-
-    public override int CountNeededAtHospital(int hospitals) => 0;
-
-    public override TalliedFigures ReadFigures(StudyTally tally, PatientGroup group) =>
-        new PrivateFigures(Model, tally, group, report).Read();
-
-    public override double GetNoiseFactor(int hospitals, PatientGroup group = PatientGroup.Development)
-    {
-        var named = Model.Plan.Groups.ListSites(group).Length;
-        return 1 / Math.Sqrt(NoiseShares.CountHonest(named, hospitals));
-    }
-
-    protected override IEnumerable<Tally> Declare() =>
-        Model.Plan.Groups.HeldOut.Prepend(PatientGroup.Development).SelectMany(report.Declare);
+    protected override IEnumerable<Tally> Declare() => groups.Values.SelectMany(group => group.Declare());
 }

@@ -23,8 +23,31 @@ internal sealed record ReportPatient(double Outcome, double Time, double[] Model
     /// <summary>Gets what the clinical columns do not predict of her slides' scores; empty in the same case.</summary>
     public double[] Unexplained { get; init; } = [];
 
+    /// <summary>Gets the same predictions with all clinical values at 0, where a <see cref="TesterReport"/> needs them.</summary>
+    public double[] OfSlides { get; init; } = [];
+
+    /// <summary>Gets her clipped clinical columns in the same case.</summary>
+    public double[] Columns { get; init; } = [];
+
     /// <summary>Gets the place of her hospital in the protocol.</summary>
     public int Hospital { get; init; }
+
+    /// <summary>Takes from patients whom any model has scored what a <see cref="TesterReport"/> reads. Each is read alone.</summary>
+    public static List<ReportPatient> Select(TalliedPatients tested, ScoreBins bins, int hospital)
+    {
+        var scored = tested.Scored;
+        double[] Transform(float[]? all, int row) =>
+            [.. (all ?? []).Skip(row * scored.Outputs).Take(scored.Outputs).Select(bins.TransformScore)];
+        return [.. Enumerable.Range(0, scored.Count).Select(Describe)];
+
+        ReportPatient Describe(int row) => new(scored.Outcome[row], scored.Time.ElementAtOrDefault(row), Model: [], Clinical: [])
+        {
+            Predicted = Transform(scored.Scores, row),
+            OfSlides = Transform(tested.OfSlides, row),
+            Columns = Array.ConvertAll(tested.Covariates[row], value => FoldScale.Clip(value)),
+            Hospital = hospital,
+        };
+    }
 
     /// <param name="published">The last state of the fit.</param>
     public static List<ReportPatient> Score(PrivateSchedule schedule, float[] published, IEnumerable<FitPatient> patients, int hospital = 0)

@@ -21,6 +21,26 @@ internal static class GuaranteeRequirements
             "each with 'typical' and 'spread', from general knowledge"));
     }
 
+    /// <summary>Lists what hospitals need that only test, and have the guarantee. The model may be anybody's.</summary>
+    public static IEnumerable<(bool Applies, MaskConflict Conflict)> OfTesters(StudyProtocol study)
+    {
+        const string Key = "externalPrivacy", Without = $"or set '{Key}=~', if these hospitals have the consortium's agreement";
+        yield return (study.ExternalPrivacy != new PrivacySpec { Epsilon = Math.Clamp(study.ExternalPrivacy!.Epsilon, 0.001, 1000) },
+            new(Key, "Its epsilon is invalid.", $"{Key}: {{epsilon: 8}}"));
+        yield return (!study.Plan.Groups.HeldOut.Contains(PatientGroup.External),
+            new(Key, "No hospital is external, apart from a test set.", $"with a site that has role: external; or set '{Key}=~'"));
+        yield return (study.Inputs.Standardise == Standardisation.Site || study.Inputs.Bags?.Standardise == Standardisation.Site,
+            new(Key, "With 'standardise: site', one tested patient would change the scores of all others.",
+                $"a model with standardise: declared, and noisy for bags; {Without}"));
+        yield return (study.Reporting.PermuteOutcome, new(Key, "A shuffle lets one patient change the outcomes of others.",
+            "without reporting.permuteOutcome"));
+
+        var columns = Math.Min(ClinicalMirror.MaxColumns, CovariateLayout.Columns(study).Length);
+        var length = study.Analyses!.SlideMirror?.Length;
+        yield return (length == 0 || length % study.Task.Outputs > 0 || length > columns * study.Task.Outputs,
+            new("analyses.slideMirror", "It does not fit the model's clinical columns.", "as 'study evaluate' writes it"));
+    }
+
     private static bool IsOneModel(StudyProtocol study) =>
         (IsRegression(study) || IsNetwork(study))
         && study.Model is { Members: null, AverageWith: null }
@@ -38,7 +58,7 @@ internal static class GuaranteeRequirements
         PrivateSchedule.IsNetwork(study.Model)
         && study.Inputs is { Bags.Pool: null, Fusion: not Fusion.Late }
         && study.Strategies is [FedAvgSpec { Rounds: null }]
-        && study.Analyses!.HasPrivateDetails;
+        && !study.Analyses!.IsOfSecondVersion;
 
     /// <summary>Any other scale would be an exact sum, or let one patient change the rows of others.</summary>
     private static bool ReleasesNothingElse(StudyProtocol study) =>

@@ -31,7 +31,7 @@ internal sealed class PrivateSchedule
         Blocks = [.. inputs.Zip(parts, CreateBlock)];
         Model = new ScoreCombination(Blocks, Outcome, layout);
         Clinical = Blocks.Length > 1 ? new ScoreCombination([Blocks[^1]], Outcome, layout) : null;
-        if (Blocks is [var slides, BlockFit table] && PrivateTally.HasFullReport(model))
+        if (Blocks is [var slides, BlockFit table] && PrivateReports.HasDetails(model))
             Mirror = new PrivateMirror(slides, table, model.Inputs.Clinical.Length, Outcome, layout);
 
         var combining = CountRounds(model.Model) - ScoreCombination.Steps + 1;

@@ -36,9 +36,6 @@ internal sealed class PrivateTraining(TrainingPlan plan, StrategySpec spec) : Tr
 
     public PrivateSchedule Schedule => field ??= new PrivateSchedule(Model);
 
-    /// <summary>Gets the sums from which the report follows.</summary>
-    public PrivateTally Report => field ??= new PrivateTally(this);
-
     /// <summary>Gets the standard deviation of one hospital's noise on a sum of the fit.</summary>
     /// <param name="sites">The number of training hospitals in the attempt.</param>
     public double GetNoise(FitSum sum, int sites) =>
@@ -47,20 +44,11 @@ internal sealed class PrivateTraining(TrainingPlan plan, StrategySpec spec) : Tr
     /// <summary>Gets the standard deviation of the noise of all hospitals together.</summary>
     public double GetTotalNoise(FitSum sum) => GetNoise(sum, Model.MainSites.Length) * Math.Sqrt(Model.MainSites.Length);
 
-    /// <summary>Gets the shares of the cost that a round takes of a training patient, and of a held-out one.</summary>
-    public RoundShares GetShares(int round)
+    /// <summary>Gets the share of the cost that a round of the fit takes of a training patient.</summary>
+    public double GetFitShare(int round)
     {
-        if (KindOf(round) == RoundKind.Tally)
-        {
-            double Add(PatientGroup group) =>
-                Report.List(group).Where(sum => sum.Round == Layout.TallyRoundOf(round)).Sum(sum => sum.Share);
-
-            var ofHeldOut = Plan.Groups.HeldOut.IsEmpty ? 0 : Add(PatientGroup.External);
-            return new RoundShares(ReportShare * Add(PatientGroup.Development), ofHeldOut);
-        }
-
         var ofFit = FitShare * Schedule.Sums.Where(sum => sum.Round == round).Sum(sum => sum.Share);
-        return new RoundShares(round == 1 ? ofFit + TrainingPlan.CountShare : ofFit, HeldOut: 0);
+        return round == 1 ? ofFit + TrainingPlan.CountShare : ofFit;
     }
 
     /// <summary>Gets the same method under another guarantee, for trials.</summary>

@@ -107,10 +107,6 @@ internal abstract class TrainingMethod(TrainingPlan plan, StrategySpec spec)
         return round > RoundsOfSite ? RoundKind.Tally : RoundKind.Training;
     }
 
-    /// <summary>Gets whether the files of a kind of round are declared with differential privacy, which a hospital books.</summary>
-    public bool SpendsBudget(RoundKind kind) =>
-        Releases.Any(release => release.Kind == kind && release.Protection == Protection.DifferentialPrivacy);
-
     /// <summary>Gets whether a run ends with the rounds of the tally, which is about the model of the first seed.</summary>
     public bool IsTallied(RunId run) => run.Seed == plan.Study.Seeds.Min();
 

@@ -18,7 +18,8 @@ internal sealed record Summation(int MinSites, int Attempts, TimeSpan Deadline)
         var deadline = TimeSpan.FromHours(Math.Clamp(masks.DeadlineHours, 0, MaskRequirements.MaxDeadlineHours));
 
         // A new attempt repeats rounds, which would spend more than the epsilon that a steward has signed.
-        var attempts = study.Privacy is null ? masks.Attempts : 1;
+        var hasGuarantee = study is { Privacy: not null } or { IsEvaluation: true, ExternalPrivacy: not null };
+        var attempts = hasGuarantee ? 1 : masks.Attempts;
         return new(minSites, attempts, deadline);
     }
 }

@@ -27,7 +27,7 @@ internal sealed class RosterReader
         this.site = site;
         var problems = new CohortProblems(site);
         MapValidator.Check(protocol, map, problems);
-        var joined = new JoinedTables(folder, map, problems, [], protocol.Plan.Recipe.IsolatesPatients);
+        var joined = new JoinedTables(folder, map, problems, [], protocol.Plan.HasGuarantee(site));
         EligiblePatients.SelectRows(protocol, map, joined);
         if (!roster.Slides.IsEmpty)
             listed = new ListedSlides(folder, map, joined).Slides;

@@ -25,9 +25,10 @@ internal sealed record SiteDossier(SiteId Site, SiteStudy Study, StudyReview Rev
         var (protocol, policy) = (ReadProtocol(), ReadPolicy());
         if (DescribeObjections() is { } against)
             yield return $"This hospital's policy forbids the study, so an approval will be refused: {against}";
-        foreach (var remedy in PolicyLimits.OfProtocol(policy, protocol).Concat(ListOwnObjections()).Select(o => o.Remedy).Distinct())
+        var objections = PolicyLimits.OfProtocol(policy, protocol, Site).Concat(ListOwnObjections());
+        foreach (var remedy in objections.Select(o => o.Remedy).Distinct())
             yield return $"For the researcher: {remedy}";
-        if (PrivacyLimits.LacksAgreement(policy, protocol))
+        if (PrivacyLimits.LacksAgreement(policy, protocol, Site))
             yield return isOnPage ? PrivacyChoices.RecordAgreement.OnPage! : $"{PrivacyChoices.RecordAgreement}";
         if (Review.ReleaseConflict is { } conflict)
             yield return $"An approval will be refused ({conflict.Code}). {conflict.Fault} {conflict.Remedy}";
@@ -50,7 +51,7 @@ internal sealed record SiteDossier(SiteId Site, SiteStudy Study, StudyReview Rev
         string.Join("; ", ListOwnObjections().Select(o => o.Reason).Prepend(Study.Against).OfType<string>()) is { Length: > 0 } all
             ? all : null;
 
-    private StudyProtocol ReadProtocol() => Study.ReadProtocol();
+    internal StudyProtocol ReadProtocol() => Study.ReadProtocol();
 
     internal SitePolicy ReadPolicy() => PolicyReader.ParseOrThrow(Review.Policy, SiteFolder.PolicyName);
 

@@ -14,6 +14,9 @@ internal sealed record StudyAnswer
     /// <summary>Gets the reason for rejecting or revoking, or the requested change; empty for an approval.</summary>
     public string Reason { get; init; } = "";
 
+    /// <summary>Gets the hospital that may receive the models; null in other answers.</summary>
+    public string? Recipient { get; init; }
+
     /// <summary>Gets the approver's role at the hospital.</summary>
     public string Role { get; init; } = "";
 

@@ -13,4 +13,7 @@ internal enum StudyAnswerKind
 
     /// <summary>Asks the researcher for a change; the hospital can still approve or reject the study.</summary>
     RequestChange,
+
+    /// <summary>Lets a further hospital receive the study's models, to test them.</summary>
+    ApproveRecipient,
 }

@@ -25,7 +25,7 @@ internal sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicie
     public StudyState Find(SiteAgent agent, string hash)
     {
         var study = agent.RequireStudy(hash);
-        RetiredStudies.Refuse(study.Protocol);
+        RetiredStudies.RefuseWork(study.Protocol);
         return purges.Find(hash) is { } purged
             ? throw new LamellaException(
                 ErrorCodes.RequestRefused, $"The data of study {study.Protocol.Study} were deleted here on {purged.Asked:yyyy-MM-dd}.",
@@ -88,10 +88,10 @@ internal sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicie
                 }
 
                 // A3 apply the policy
-                answer = answer with { Metrics = MissingMetrics.LimitConsent(policies.Read(), answer.Metrics) };
+                answer = answer with { Metrics = MissingMetrics.LimitConsent(study.Protocol, site, answer.Metrics) };
                 policies.Require(study, answer.By, account, answer.Metrics, review.MinTrained ?? review.MinPatients, review.Leak?.Rebuilt,
                     review.Membership);
-                RequireTotals(answer);
+                RequireTotals(study, answer);
                 RequireOwnModelAllowed(study, answer, review);
                 if (review.ReleaseConflict is { } conflict)
                     throw conflict.ToException();
@@ -115,6 +115,17 @@ internal sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicie
 
                 agent.Approve(answer.Study, review.Purpose, metrics, by, role, answer.Expires, least, most, review.Fingerprint,
                     FindReceivingKey(study), answer.SendsOwnModel);
+                break;
+            case StudyAnswerKind.ApproveRecipient:
+                policies.RequireApprover(answer.By, account);
+                if (!HasEnough(answer, account, out var earlier))
+                {
+                    Note(answer, account, "approves a recipient, first of two");
+                    return false;
+                }
+
+                var people = earlier is null ? answer.By : $"{earlier.By}; {answer.By}";
+                agent.ApproveRecipient(agent.RequireStudy(answer.Study).Study, new SiteId(answer.Recipient!), people);
                 break;
             case StudyAnswerKind.Refuse:
                 agent.Reject(agent.RequireStudy(answer.Study).Study, answer.By, answer.Reason);
@@ -199,7 +210,7 @@ internal sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicie
             && s.ApprovalOf(site, time.GetUtcNow().ToUnixTimeMilliseconds()) is not null)];
 
     /// <summary>Gets whether a study spends the privacy budget of this hospital's patients.</summary>
-    private bool IsCharged(StudyState study) => study.Plan.Recipe.ChargedSites.Contains(site);
+    private bool IsCharged(StudyState study) => study.Plan.HasGuarantee(site);
 
     private string? FindReceivingKey(StudyState study) =>
         OwnModelRules.Applies(study.Protocol) && new StudySecrets(folder).Of(study) is { } secret
@@ -214,13 +225,13 @@ internal sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicie
                 "Approve the study without sending the own model.");
     }
 
-    private static void RequireTotals(StudyAnswer answer)
+    private void RequireTotals(StudyState study, StudyAnswer answer)
     {
-        if (answer.Metrics.Contains(SiteMetrics.Analyses))
+        if (SiteMetrics.ListTotals(study.Protocol, site).Except(answer.Metrics).FirstOrDefault() is not { } lacking)
             return;
         throw new LamellaException(ErrorCodes.UsageWrong,
-            $"Nothing was signed: every report is written from {MissingMetrics.Describe([SiteMetrics.Analyses])}.",
-            $"Approve the study with '{SiteMetrics.Analyses}', or reject it.");
+            $"Nothing was signed: every report is written from {MissingMetrics.Describe([lacking])}.",
+            $"Approve the study with '{lacking}', or reject it.");
     }
 
     /// <summary>Validates the texts for the ledger.</summary>
@@ -229,8 +240,10 @@ internal sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicie
         Require("name", answer.By, MaxNameLength);
         if (answer.Kind == StudyAnswerKind.Approve)
             Require("role", answer.Role, MaxNameLength);
-        else
+        else if (answer.Kind != StudyAnswerKind.ApproveRecipient)
             Require("reason", answer.Reason, MaxReasonLength);
+        else if (!SiteId.IsValid(answer.Recipient))
+            throw new LamellaException(ErrorCodes.UsageWrong, $"Invalid short name: '{answer.Recipient}'.", "Name a member hospital.");
 
         static void Require(string what, string text, int most)
         {

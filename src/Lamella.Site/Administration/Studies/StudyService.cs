@@ -84,7 +84,7 @@ internal sealed class StudyService(SiteHost host, SiteAdministration administrat
     }
 
     private bool LacksAgreement(StudyState study) =>
-        !study.IsRetired && FindPolicy() is not null && PrivacyLimits.LacksAgreement(policies.Read(), study.Protocol);
+        !study.IsRetired && FindPolicy() is not null && PrivacyLimits.LacksAgreement(policies.Read(), study.Protocol, identity.Site);
 
     /// <summary>Puts the current policy and answer into a check's dossier. What was found in the data depends on neither.</summary>
     private CheckedStudy? Update(CheckedStudy? check, SiteStudy study, SiteStatement? answer, HospitalSituation situation)
@@ -93,8 +93,6 @@ internal sealed class StudyService(SiteHost host, SiteAdministration administrat
             return check;
         var review = dossier.Review with { Policy = FindPolicy() ?? dossier.Review.Policy, LastAnswer = answer?.Number };
         dossier = dossier with { Study = study, Review = review };
-        if (dossier.Situation.Totals is { } totals && study.Status.IsOpen())
-            situation = situation with { Totals = totals with { IsAllowed = SiteMetrics.AllowExactTotals(dossier.ReadPolicy().Metrics) } };
         return check with { Dossier = dossier with { Situation = situation } };
     }
 

@@ -5,9 +5,14 @@ namespace Lamella.Worker;
 /// <summary>Sends the site's part of a round of the tally. A site that has not approved the totals sends only its noise.</summary>
 internal sealed class TallyWork(LocalStatistics statistics) : IRoundWork
 {
-    private (RoundOrder Order, Dictionary<PatientGroup, TalliedPatients> Patients)? scored;
+    private readonly Dictionary<PatientGroup, TalliedPatients> groups = [];
+    private readonly Dictionary<PatientGroup, SeedScores> predictions = [];
+    private RoundOrder? scoredFor;
+    private bool isRescaled;
 
-    private bool IsUpdate => statistics.Layout.Tally!.Update is not null;
+    private int Hospital => statistics.Method.Model.Sites.Select(site => site.Id).ToList().IndexOf(statistics.Data.Site.Id);
+
+    private bool IsUpdate => statistics.Layout.Tally!.Update is not null && !statistics.Method.Plan.HasGuarantee(statistics.Data.Site.Id);
 
     public CreatedUpdate Run(SiteRound round)
     {
@@ -15,7 +20,7 @@ internal sealed class TallyWork(LocalStatistics statistics) : IRoundWork
         var cells = new float[statistics.Layout.Tally!.Format.Count];
         foreach (var group in IsUpdate ? ListGroups().Append(PatientGroup.New) : ListGroups())
         {
-            var ofGroup = statistics.Tally(round.Order, group, isApproved ? GetPatients(round)[group] : null);
+            var ofGroup = statistics.Tally(round.Order, group, isApproved ? GetPatients(round, group) : null);
             TensorPrimitives.Add(cells, ofGroup, cells);
         }
 
@@ -35,40 +40,57 @@ internal sealed class TallyWork(LocalStatistics statistics) : IRoundWork
     }
 
     /// <summary>All rounds of a tally are about the same model, so its patients are scored once.</summary>
-    private Dictionary<PatientGroup, TalliedPatients> GetPatients(SiteRound round)
+    private TalliedPatients GetPatients(SiteRound round, PatientGroup group)
     {
-        if (scored is { } known && HaveSameFiles(known.Order, round.Order))
-            return known.Patients;
+        if (scoredFor is null || !HaveSameFiles(scoredFor, round.Order))
+            Score(round);
 
-        var patients = Score(round);
-        scored = (round.Order, patients);
-        return patients;
+        var plan = statistics.Layout.Tally!;
+        if (!isRescaled && plan.ReadRescaling(new TallyTotals(round.Order.Attempt.Tally!.Value)) is { } rescaling)
+            Rescale(rescaling, round.Plan.Compared!);
+
+        var isTester = statistics.Method is not PrivateTraining && plan.FindPrivate(group) is not null;
+        return isTester ? TalliedPatients.OfPrivate(ReportPatient.Select(groups[group], plan.Bins, Hospital)) : groups[group];
     }
 
-    private Dictionary<PatientGroup, TalliedPatients> Score(SiteRound round)
+    /// <summary>Held-out patients test the model as it is released.</summary>
+    private void Rescale(Rescaling rescaling, IComparedModels compared)
+    {
+        var task = statistics.Method.Model.Task;
+        foreach (var group in ListGroups().Where(group => group != PatientGroup.Development))
+        {
+            predictions[group] = rescaling.Apply(task, predictions[group]);
+            groups[group] = groups[group] with
+            {
+                Scored = predictions[group].Scored,
+                OfSlides = groups[group].OfSlides is { } ofSlides ? rescaling.Apply(task, ofSlides) : null,
+            };
+        }
+
+        compared.Keep([.. predictions.Values]);
+        isRescaled = true;
+    }
+
+    private void Score(SiteRound round)
     {
         var model = statistics.Method.Model;
         var weights = ReadWeights(round);
         var compared = round.Plan.Compared!;
         var columns = CovariateLayout.Columns(model);
         var progress = round.Progress ?? (_ => { });
-        var groups = new Dictionary<PatientGroup, TalliedPatients>();
-        var predictions = new List<SeedScores>();
         foreach (var group in ListGroups())
         {
             var isTestSet = group == PatientGroup.TestSet && statistics.Data.Site.Role == SiteRole.Train;
             var patients = isTestSet ? round.Patients.HeldOut : round.Patients.Test;
             if (statistics.Method is PrivateTraining method)
             {
-                // Nothing else about these patients is in reach of the sums.
-                var hospital = model.Sites.Select(site => site.Id).ToList().IndexOf(statistics.Data.Site.Id);
-                var standardised = ReportPatient.Score(method.Schedule, weights, FitPatients.Read(method, patients), hospital);
-                groups[group] = new TalliedPatients(new ScoredPatients([], [])) { Standardised = standardised };
+                var rows = FitPatients.Read(method, patients);
+                groups[group] = TalliedPatients.OfPrivate(ReportPatient.Score(method.Schedule, weights, rows, Hospital));
                 continue;
             }
 
             var tested = TestScores.Predict(model, round.Trainer, weights, patients, round.Cancellation);
-            predictions.Add(tested);
+            predictions[group] = tested;
 
             var byId = patients.OrderBy(patient => patient.PatientId, StringComparer.Ordinal).ToList();
             var hasOwnModel = group == PatientGroup.Development && round.Plan.HasOwnModel;
@@ -85,12 +107,13 @@ internal sealed class TallyWork(LocalStatistics statistics) : IRoundWork
 
         if (IsUpdate)
         {
-            var paired = round.Plan.UpdateScoring?.Pair(predictions, round.Order.Run.Seed, round.Cancellation);
+            var paired = round.Plan.UpdateScoring?.Pair([.. predictions.Values], round.Order.Run.Seed, round.Cancellation);
             groups[PatientGroup.New] = paired ?? UpdateScoring.Nobody;
         }
 
-        compared.Keep(predictions);
-        return groups;
+        compared.Keep([.. predictions.Values]);
+        scoredFor = round.Order;
+        isRescaled = false;
     }
 
     /// <summary>Reads the models of all folds if the round brings them, and otherwise the one published model.</summary>
