@@ -59,7 +59,7 @@ internal static class ExternalValidation
         {
             Origin = passport.TrainedSha256,
         };
-        double? epsilon = request.Agreement ? null : PrivacySpec.UsualEpsilon;
+        var epsilon = request.Agreement ? null : EvaluationProtocol.ChooseEpsilon(trained, passport, request.Sites);
         var protocol = EvaluationProtocol.Create(trained, name, request.Sites, start, passport, epsilon);
         if (request.OnlyNewPatients)
             protocol = EvaluationProtocol.ForNewPatients(protocol, trained, study);
@@ -75,6 +75,6 @@ internal static class ExternalValidation
 /// <param name="OnlyNewPatients">Whether those who tested the model in its study are left out too, like those who trained it.</param>
 internal sealed record ValidationRequest(IReadOnlyList<string> Sites, string Purpose, string? Model = null, bool OnlyNewPatients = false)
 {
-    /// <summary>Gets whether the hospitals send exact totals under the consortium's agreement. Otherwise they have the guarantee.</summary>
+    /// <summary>Gets whether the hospitals send exact totals under the consortium's agreement. Otherwise the draft decides.</summary>
     public bool Agreement { get; init; }
 }

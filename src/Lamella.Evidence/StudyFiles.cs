@@ -27,7 +27,9 @@ internal static class StudyFiles
     /// <returns>False if an earlier release wrote them, and they do not suffice for a report.</returns>
     public static bool Revise(string folder, StudyProtocol study, Func<StudyCourse, StudyCourse> change)
     {
-        if (ReportFindings.Read(folder, study).Course.Version.Length == 0 || SharingNote.OffersUnclearedFiles(folder))
+        var stored = ReportFindings.Read(folder, study);
+        var isEarlier = stored.Course.Version.Length == 0 || stored.Groups.Any(group => group.Totals is { IsPrivate: false, Source: "" });
+        if (isEarlier || SharingNote.OffersUnclearedFiles(folder))
             return false;
 
         ReportView Read(string file)

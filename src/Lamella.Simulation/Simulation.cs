@@ -31,7 +31,7 @@ public static class Simulation
         protocol = study.Protocol;
 
         // A study that has begun keeps its slides.
-        study = study.WithSlidesOf(options.Output);
+        study = study.WithSlidesOf(options.Output).Shared();
         var models = study.EachModel().Select(model => new SimulatedModel(model, seeds, options)).ToList();
         var ofPolicy = options.Policy is { } policy ? SimulatedApprovals.Require(study, seeds, policy) : [];
         var widest = SimulatedReports.FindWidest(models);

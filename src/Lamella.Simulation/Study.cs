@@ -136,12 +136,15 @@ public sealed class Study
     internal Study WithSlidesOf(string output) => new(Protocol, File,
         Sites.ToImmutableSortedDictionary(site => site.Key, site => site.Value with { Begun = SimulatedRosters.Read(output, site.Key) }));
 
-    /// <summary>Gets each model as a study of its own; they share the sites' open bags.</summary>
+    /// <summary>Gets each model as a study of its own; they share the sites' cohorts and open bags.</summary>
     internal IEnumerable<Study> EachModel()
     {
-        var shared = Sites.ToImmutableSortedDictionary(s => s.Key, s => s.Value.Shared());
+        var shared = Shared().Sites;
         return Protocol.EachModel().Select(model => new Study(model, File, shared));
     }
+
+    /// <inheritdoc cref="SiteSource.Shared"/>
+    internal Study Shared() => new(Protocol, File, Sites.ToImmutableSortedDictionary(site => site.Key, site => site.Value.Shared()));
 
     /// <summary>Gets a study on the same data with another protocol, which may have fewer sites.</summary>
     internal Study With(StudyProtocol protocol) =>

@@ -72,7 +72,7 @@ internal static class StudyRoutes
             Kind = StudyAnswerKind.Approve,
             By = act.By,
             Role = LedgerRole,
-            Metrics = [.. study.Metrics.Intersect(act.GetAll("metrics").Append(SiteMetrics.Analyses))],
+            Metrics = [.. study.Metrics.Intersect(act.GetAll("metrics").Union([SiteMetrics.Analyses, SiteMetrics.ExactTotals]))],
             SendsOwnModel = act.GetAll("own").Any(),
             Expires = StudyAnswer.GetExpiry(act.Parse<DateOnly>("until", "a date"),
                 act.Call.RequestServices.GetRequiredService<TimeProvider>()),

@@ -19,7 +19,7 @@ public sealed class ProtocolYamlTests
         "strategies=[{kind: scaffold, optimiser: {momentum: 0}}]")]
     [InlineData("task={kind: multiclass, outcome: label}", "training.classWeights=[1, 2]", "secureAggregation.perturbation=off")]
     [InlineData("training.earlyStopping={share: 0.2, patience: 3}", "split={kind: seeded, testShare: 0.3}", "reporting.verdict={}")]
-    [InlineData("inputs.standardise=none", "analyses.exact=false", "secureAggregation.mergeRareCodes=false")]
+    [InlineData("inputs.standardise=none", "secureAggregation.mergeRareCodes=false")]
     public void Overrides_read_back_with_the_same_hash(params string[] overrides) =>
         RequireSame(Path.Combine(Samples, "camelyon16.yaml"), overrides);
 

@@ -137,7 +137,8 @@ public sealed class HospitalTests : ConsoleTests
         Assert.Contains("Approved and signed", await ApproveAsync(second));
         await Eventually.HoldsAsync(() => Coordinator.State.Studies.Values.Single().Answers.Count == 1);
         var signed = Assert.IsType<StudyApproved>(Coordinator.State.Studies.Values.Single().Answers.Values.Single());
-        Assert.Equal(("Test steward; Test second", "analyses test-metrics"), (signed.Approver, string.Join(' ', signed.Metrics)));
+        Assert.Equal(("Test steward; Test second", "analyses exact-totals test-metrics"),
+            (signed.Approver, string.Join(' ', signed.Metrics)));
     }
 
     [Fact]

@@ -265,10 +265,6 @@ public sealed class QuestionTests : ConsoleTests
         await steward.Page.GotoAsync($"{new Uri(new Uri(steward.Page.Url), $"/studies/{Readable.Hash(chosen.Study)}")}");
         await steward.ClickAsync("Check with the same data");
         await steward.SeeAsync("The counts in the totals will be exact");
-
-        await File.WriteAllTextAsync(Site.Policy, (await File.ReadAllTextAsync(Site.Policy)).Replace("exact-totals", ""));
-        await steward.Page.ReloadAsync();
-        await steward.SeeAsync("policy does not allow exact ones");
         await steward.InspectAsync("totals-forecast");
     }
 

@@ -1,3 +1,4 @@
+using Lamella.Engine.Probe;
 using TorchSharp;
 
 // Loads the tensor engine and says what it came up with; the published-folder test reads these lines.

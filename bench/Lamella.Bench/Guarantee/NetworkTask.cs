@@ -56,6 +56,7 @@ internal sealed record NetworkTask(string Name, string Table, string[] Columns, 
         {
             var isPlanted = kidneys.Count > 0 && random.NextDouble() < 0.35;
             row["planted"] = isPlanted ? "yes" : "no";
+            row["institution"] = row["hospital"];
             row["hospital"] = $"h{place % Hospitals}";
             if (isPlanted)
                 tiles[random.NextInt(tiles.Count)] = kidneys[random.NextInt(kidneys.Count)];

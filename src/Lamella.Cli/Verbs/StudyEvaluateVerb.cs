@@ -27,7 +27,7 @@ internal static class StudyEvaluateVerb
         var agreement = new Option<bool>("--agreement")
         {
             Description = "The hospitals have recorded the consortium's agreement, and send exact totals. By default, they have "
-                + "differential privacy."
+                + "differential privacy, unless all sent exact totals in the model's study."
         };
         var force = new Option<bool>("--force") { Description = "Replace an existing protocol and its model." };
         var command = new Command("evaluate", "Write a study in which hospitals test a finished model on their patients; "
@@ -39,7 +39,7 @@ internal static class StudyEvaluateVerb
         {
             var hospitals = parsed.GetRequiredValue(sites);
             var drafted = EvaluationDrafter.Draft(parsed.GetRequiredValue(model), parsed.GetValue(protocol), hospitals,
-                parsed.GetRequiredValue(output), parsed.GetValue(force), parsed.GetValue(agreement) ? null : PrivacySpec.UsualEpsilon);
+                parsed.GetRequiredValue(output), parsed.GetValue(force), parsed.GetValue(agreement));
             TrainedSlidesFile.Write(parsed.GetRequiredValue(model), drafted.ModelFolder);
             Print(drafted, hospitals, parsed.InvocationConfiguration.Output);
         });

@@ -51,6 +51,7 @@ internal static class DraftForm
         return choices with
         {
             Agreement = true,
+            Epsilon = All("private-tests").Count > 0 && choices.External is [_, ..] ? PrivacySpec.UsualEpsilon : null,
             AdjustFor = sent.ContainsKey("adjust") ? All("adjust") : null,
             Head = All("head").FirstOrDefault(),
         };

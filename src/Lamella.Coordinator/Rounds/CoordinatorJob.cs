@@ -1,7 +1,7 @@
 namespace Lamella.Coordinator;
 
 /// <summary>Represents slow work on files. A repeated job has the same result; equal jobs run once.</summary>
-internal abstract record CoordinatorJob
+internal closed record CoordinatorJob
 {
     private protected CoordinatorJob()
     {

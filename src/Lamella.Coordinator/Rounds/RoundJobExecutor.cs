@@ -14,7 +14,6 @@ internal sealed class RoundJobExecutor(IBlobStore blobs)
                 PrepareRun start => sum.Prepare(start),
                 JudgeUpdate check => sum.Validate(check, run),
                 AggregateRound => sum.Aggregate(run),
-                _ => throw new ArgumentException($"Unknown job: {job.GetType().Name}.", nameof(job)),
             };
         }
         catch (LamellaException fault)

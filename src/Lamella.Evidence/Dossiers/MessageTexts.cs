@@ -33,13 +33,13 @@ internal static class MessageTexts
         var all = ListAllReleases(subject);
         if (!HeldOutTexts.OnlyTests(subject))
             return all;
-        var tallies = all.Where(release => release.Round == NameOf(RoundKind.Tally));
-        return tallies.Select(release => release with { Masked = !HeldOutTexts.IsAlone(subject) });
+        return all.Select(release => release with { Masked = !HeldOutTexts.IsAlone(subject) });
     }
 
     private static IEnumerable<DossierRelease> ListAllReleases(DossierSubject subject) =>
         from method in subject.Protocol.Plan.Methods
         from release in method.Releases
+        where release.Kind == RoundKind.Tally || !HeldOutTexts.OnlyTests(subject)
         let what = subject.Texts.NameRelease(method, release.Kind)
         let runs = release.Kind == RoundKind.Tally ? 1 : method.TrainedRuns
         select new DossierRelease(method.Name, NameOf(release.Kind), what, runs * release.Count, release.Bytes,

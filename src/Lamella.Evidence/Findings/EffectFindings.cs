@@ -60,7 +60,6 @@ internal sealed record EffectFindings
     public string? CurvesAbsence { get; init; }
 
     /// <summary>Gets the fewest patients at risk with whom a curve goes on, or whom a step joins.</summary>
-    [JsonIgnore]
     public int MinAtRisk { get; init; } = Tally.MinGroup;
 
     /// <summary>Gets the test of the risk groups; null if it would be mostly noise.</summary>

@@ -16,6 +16,16 @@ internal static class EvaluationProtocol
             + simulated;
     }
 
+    /// <summary>
+    /// Chooses the guarantee for a validation's hospitals; null if each has shown its agreement by sending exact totals for this model.
+    /// </summary>
+    public static double? ChooseEpsilon(StudyProtocol trained, ModelPassport? passport, IEnumerable<string> sites)
+    {
+        var isReal = passport is { IsSimulated: false } && !trained.IsRetired;
+        var agreed = isReal ? trained.Sites.Select(site => site.Id).Where(site => !trained.Plan.HasGuarantee(site)) : [];
+        return sites.Except(agreed.Select(site => site.Value)).Any() ? PrivacySpec.UsualEpsilon : null;
+    }
+
     /// <summary>Creates the protocol, with masks and the analyses of the model's study. Its reader says what cannot be tested.</summary>
     /// <param name="passport">Null for a file of weights.</param>
     /// <param name="epsilon">That of the hospitals' guarantee; null if they send exact totals.</param>

@@ -9,7 +9,7 @@ namespace Lamella.Evidence;
 internal static class RoundedRecord
 {
     /// <summary>Times and cut-offs are chosen, and not measured. The passport carries the cut-offs.</summary>
-    private static readonly string[] Unrounded = ["time", "riskCuts"];
+    private static readonly string[] Unrounded = ["time", "riskCuts", "factor", "shifts"];
 
     /// <summary>These are printed with two decimals, beside their counts. Rounded twice, 5 of 11 would be 0.46.</summary>
     private static readonly string[] Rates = ["sensitivity", "specificity", "positivePredictiveValue", "negativePredictiveValue"];

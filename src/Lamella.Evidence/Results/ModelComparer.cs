@@ -26,8 +26,8 @@ internal static class ModelComparer
 
     private static ReportModel Complete(StudyProtocol study, ReportModel model)
     {
-        if (model.HasTotals)
-            model = AddTotals(model, new TalliedComparer(study, model));
+        if (TalliedComparer.Open(study, model) is { } comparer)
+            model = AddTotals(model, comparer);
         return model with { Course = RunSummaries.Add(model.Course, model.Runs) };
     }
 
@@ -85,12 +85,9 @@ internal static class ModelComparer
             Within = Find(PatientScope.WithinHospitals),
             HeldOut = [.. GroupWords.HeldOut.Select(group => Find(group.Scope)).OfType<ArmFigure>()],
             OverOwn = model.Figures.OverOwn,
-            OverClinical = clinical is null ? null : CompareWithClinical(study, model, models[clinical]),
+            OverClinical = clinical is null ? null : TalliedComparer.Open(study, model)?.CompareWithClinical(models[clinical]),
         };
     }
-
-    private static ArmDifference? CompareWithClinical(StudyProtocol study, ReportModel model, ReportModel clinical) =>
-        model.HasTotals ? new TalliedComparer(study, model).CompareWithClinical(clinical) : null;
 
     private static ReportModel AddOverview(StudyProtocol study, ReportModel model, ImmutableArray<ModelOverview> overview)
     {

@@ -20,7 +20,7 @@ internal sealed class OwnModelComparer
         federated = tables.First(table => table.ArmId == ArmId.Federated(protocol.Strategies[0].Name));
         ensemble = tables.Find(table => table.ArmId.Kind == ArmKind.Ensemble);
         var groups = protocol.Plan.Groups;
-        external = groups.HeldOut.Contains(PatientGroup.External) ? groups.ListSites(PatientGroup.External) : [];
+        external = groups.Exact.Contains(PatientGroup.External) ? groups.ListSites(PatientGroup.External) : [];
 
         var largest = ChooseLargest(protocol.MainSites);
         ownModels = tables.FindAll(table => table.ArmId.Site is { } site && largest.Contains(site));

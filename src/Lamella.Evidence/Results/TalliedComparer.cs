@@ -2,10 +2,9 @@ namespace Lamella.Evidence;
 
 /// <summary>Gives the figures that follow from a model's totals their intervals and verdicts.</summary>
 /// <param name="study">The study with all its models.</param>
-internal sealed class TalliedComparer(StudyProtocol study, ReportModel model)
+internal sealed class TalliedComparer(StudyProtocol study, ReportModel model, List<IEvaluator> groups)
 {
     private readonly StudyProtocol protocol = model.Protocol;
-    private readonly List<IEvaluator> groups = model.ListGroups();
 
     /// <summary>Where these figures chose a stored study's primary model, verdicts have Bonferroni's correction for two.</summary>
     private readonly bool isChosen = ChoosesByResult(study);
@@ -20,6 +19,10 @@ internal sealed class TalliedComparer(StudyProtocol study, ReportModel model)
 
     private SlideGainReader? GainReader =>
         Main.Plan.SlideGain is null || Main.HasOnlySize ? null : new(Main, Level ?? ReportFormat.UsualLevel);
+
+    /// <returns>Null for a model without totals.</returns>
+    public static TalliedComparer? Open(StudyProtocol study, ReportModel model) =>
+        model.ListGroups() is [_, ..] groups ? new TalliedComparer(study, model, groups) : null;
 
     /// <summary>Gets whether a model's interval over all patients reaches chance; without that figure, the one within hospitals.</summary>
     public static bool IsAtChance(IEnumerable<ArmFigure> summaries, string metric)

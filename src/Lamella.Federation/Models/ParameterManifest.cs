@@ -54,17 +54,6 @@ internal sealed class ParameterManifest
     /// <summary>Gets the number of all values.</summary>
     public int TotalCount { get; }
 
-    /// <summary>
-    /// Gets the SHA-256 of names, shapes and distributions, lower-case hex: weights of models with the same digest are interchangeable.
-    /// </summary>
-    public string Digest()
-    {
-        var text = new StringBuilder("lamella-manifest=1\n");
-        foreach (var p in Parameters)
-            text.Append(CultureInfo.InvariantCulture, $"{p.Name} [{string.Join(',', p.Shape)}] {p.Law} {p.Scale:R} shared\n");
-        return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text.ToString())));
-    }
-
     /// <summary>Draws the initial weights [TotalCount], which depend only on this manifest and the seed.</summary>
     public float[] InitialWeights(ulong seed)
     {

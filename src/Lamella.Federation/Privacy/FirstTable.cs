@@ -1,8 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>
-/// Describes the patients of all hospitals together, as the first table of a paper does. Its sums are a tally with noise, so its figures
-/// are approximate.
+/// The variables of a paper's first table, which describes the patients of all hospitals together. Stored studies have noisy sums of them.
 /// </summary>
 internal sealed class FirstTable(StudyProtocol model)
 {
@@ -19,17 +18,6 @@ internal sealed class FirstTable(StudyProtocol model)
     internal IReadOnlyList<Variable> Variables => variables;
 
     private int Minimum => Math.Max(1, model.Reporting.MinimumCell);
-
-    /// <summary>Sums a hospital's patients.</summary>
-    /// <param name="rows">Each patient's clinical values, then the outcome: a number or the index of a code; NaN if missing.</param>
-    /// <param name="weights">The secret weight of each patient.</param>
-    public double[] Sum(IReadOnlyList<double[]> rows, IReadOnlyList<double> weights)
-    {
-        double Total(int variable, Func<double, double> of) =>
-            CappedSum.Limit(rows.Zip(weights, (row, weight) => double.IsNaN(row[variable]) ? 0 : weight * of(row[variable])).Sum());
-        return [weights.Sum(), .. variables.SelectMany((v, i) => Enumerable.Range(0, LengthOf(v)).Select(k => v.Type == VariableType.Code
-            ? Total(i, code => code == k ? 1 : 0) : Total(i, x => Math.Pow((x - v.Typical!.Value) / v.Spread!.Value, k))))];
-    }
 
     /// <summary>Gets the rows from the sums of all hospitals. A group below the smallest cell has no figure.</summary>
     public ImmutableArray<TableRowSummary> Describe(ReadOnlySpan<double> totals)

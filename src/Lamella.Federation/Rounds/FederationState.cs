@@ -353,7 +353,11 @@ internal sealed record FederationState
     {
         if (MaskRequirements.FindConflicts(protocol).FirstOrDefault() is { } conflict)
             throw Broken($"The proposed protocol is invalid: {conflict.Fault}");
-        if (!proposed.Metrics.SequenceEqual(SiteMetrics.AskedBy(protocol)))
+
+        // Earlier releases asked for exact totals in fewer studies.
+        var asked = SiteMetrics.AskedBy(protocol);
+        var isOlder = protocol.HasOlderTotals && proposed.Metrics.SequenceEqual(asked.Remove(SiteMetrics.ExactTotals));
+        if (!isOlder && !proposed.Metrics.SequenceEqual(asked))
             throw Broken("The proposal does not ask for the figures that its protocol needs.");
     }
 

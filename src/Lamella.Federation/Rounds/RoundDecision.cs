@@ -1,12 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>The decision about an open round.</summary>
-internal abstract record RoundDecision
-{
-    private protected RoundDecision()
-    {
-    }
-}
+internal closed record RoundDecision;
 
 /// <summary>Continue to collect: sites are working, or updates are being checked.</summary>
 internal sealed record KeepCollecting : RoundDecision;

@@ -1,4 +1,4 @@
 namespace Lamella.Federation;
 
 /// <summary>A site's work for a run: train a round, or score a model.</summary>
-internal abstract record SiteOrder(RunId Run);
+internal closed record SiteOrder(RunId Run);

@@ -1,12 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>The result of a site's work on a round.</summary>
-internal abstract record WorkResult
-{
-    private protected WorkResult()
-    {
-    }
-}
+internal closed record WorkResult;
 
 /// <summary>An update, stored at the site together with the state it belongs to.</summary>
 /// <param name="Update">SHA-256 of its file.</param>

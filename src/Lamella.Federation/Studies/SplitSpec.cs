@@ -8,12 +8,8 @@ namespace Lamella.Federation;
 [JsonDerivedType(typeof(SeededSplit), "seeded")]
 [JsonDerivedType(typeof(FoldSplit), "folds")]
 [JsonDerivedType(typeof(CrossValidation), "cross-validation")]
-public abstract record SplitSpec
+public closed record SplitSpec
 {
-    private protected SplitSpec()
-    {
-    }
-
     /// <summary>
     /// Gets the share of each training hospital's patients who are its validation set under every seed and for every model. They are never
     /// tested, so that a choice by them depends on no test patient. Null: only early stopping sets patients aside, for each seed.

@@ -14,12 +14,8 @@ namespace Lamella.Federation;
 [JsonDerivedType(typeof(CyclicSpec), "cyclic")]
 [JsonDerivedType(typeof(LbfgsSpec), "lbfgs")]
 [JsonDerivedType(typeof(CustomStrategySpec), "custom")]
-public abstract record StrategySpec
+public closed record StrategySpec
 {
-    private protected StrategySpec()
-    {
-    }
-
     /// <summary>Gets the strategy's name in results; unique within a study.</summary>
     public required string Name { get; init; }
 
@@ -76,12 +72,8 @@ public sealed record ScaffoldSpec : StrategySpec
 }
 
 /// <summary>Adaptive server optimisers of Reddi et al. 2021 (Algorithm 2), without bias correction.</summary>
-public abstract record FedOptSpec : StrategySpec
+public closed record FedOptSpec : StrategySpec
 {
-    private protected FedOptSpec()
-    {
-    }
-
     /// <summary>Gets the server step (eta).</summary>
     public required double ServerLearningRate { get; init; }
 

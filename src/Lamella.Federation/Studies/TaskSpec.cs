@@ -10,10 +10,6 @@ namespace Lamella.Federation;
 [JsonDerivedType(typeof(RegressionTask), "regression")]
 public closed record TaskSpec
 {
-    private protected TaskSpec()
-    {
-    }
-
     /// <summary>Gets the number of outputs of the head: 1, or one per class.</summary>
     [JsonIgnore]
     public abstract int Outputs { get; }

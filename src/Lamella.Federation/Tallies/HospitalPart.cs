@@ -21,7 +21,6 @@ internal sealed record HospitalPart(double Numerator, double Weight, double[] In
         MulticlassTask => OfEachClass(patients, task.Outputs),
         SurvivalTask => OfConcordanceIndex(patients),
         RegressionTask => OfRSquared(patients, scale, centresResiduals: true),
-        _ => throw new ArgumentOutOfRangeException(nameof(task)),
     };
 
     /// <summary>Gets the part in an R2 that also counts by how much the model misses the hospital's mean outcome.</summary>

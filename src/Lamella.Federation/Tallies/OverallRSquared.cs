@@ -18,7 +18,7 @@ internal sealed class OverallRSquared(ScoreBins bins)
     }
 
     /// <summary>Reads the figure; null if too few patients stand behind it, or their outcomes hardly differ.</summary>
-    public Estimate? Read(TallyTotals totals, int minimumCell)
+    public static Estimate? Read(TallyTotals totals, int minimumCell)
     {
         var (mean, totalSquares, unexplained) = ReadSums(totals);
         if (ScoreBins.CountPatients(totals) < Math.Max(2, minimumCell))

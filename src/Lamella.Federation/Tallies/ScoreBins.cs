@@ -61,7 +61,8 @@ internal sealed class ScoreBins(StudyProtocol model)
     private BinScale GetFineScale(TallyTotals totals, int output) =>
         GetNormalScale(totals, output).WidenIfClipped(ScoreUnit) with { Bins = RankScale.Ranges };
 
-    public BinScale GetTimeScale(TallyTotals totals, int bins) => BinScale.Read(totals[Times].AsSpan(), CountPatients(totals), 1, bins);
+    public static BinScale GetTimeScale(TallyTotals totals, int bins) =>
+        BinScale.Read(totals[Times].AsSpan(), CountPatients(totals), 1, bins);
 
     /// <summary>Follow-up times are skewed, and their roots are closer to normal.</summary>
     public double TransformTime(float time) => Math.Sqrt(Math.Max(0, time) / declared.Typical!.Value);

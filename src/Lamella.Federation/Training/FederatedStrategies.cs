@@ -14,6 +14,6 @@ internal static class FederatedStrategies
         FedAvgMSpec s => new FedAvgM(s),
         LbfgsSpec s => new Lbfgs(s),
         CustomStrategySpec s => new CustomStrategy(s),
-        _ => throw new ArgumentException($"No strategy executes {spec.GetType().Name}.", nameof(spec)),
+        CyclicSpec => throw new ArgumentException("Cyclic training is retired.", nameof(spec)),
     };
 }

@@ -39,7 +39,6 @@ internal sealed class LayerFactory(IReadOnlyDictionary<string, Tensor> parameter
                 b.Heads, b.Landmarks, explainsByToken, onlyToken),
             PositionConvolutionBlock =>
                 new PositionConvolutionLayer([Weights($"{name}.c7"), Weights($"{name}.c5"), Weights($"{name}.c3")], plan.In.HasToken),
-            _ => throw new ArgumentException($"No layer for {plan.Block.GetType().Name}.", nameof(plan)),
         };
     }
 

@@ -12,6 +12,5 @@ internal static class TaskLosses
         SurvivalTask { Loss: CoxLoss.BatchMean } => new CoxBatchMean(),
         SurvivalTask { Loss: CoxLoss.Exponential, TypicalTime: { } unit } => new ExponentialHazard(unit),
         SurvivalTask => new CoxBreslow(),
-        _ => throw new ArgumentException($"No loss for {task.GetType().Name}.", nameof(task)),
     };
 }

@@ -134,47 +134,6 @@ internal sealed class BagStore
             spare.Push(buffer);
     }
 
-    /// <summary>
-    /// Reads the bags of <paramref name="patientIds"/> in order, each while the previous one is in use. A bag is valid only until the next
-    /// one is requested,
-    /// because its memory is reused.
-    /// </summary>
-    /// <param name="patientIds">Patients in the order of use; may be endless.</param>
-    public IEnumerable<FeatureBag> Stream(IEnumerable<string> patientIds, CancellationToken cancellationToken = default)
-    {
-        using var order = patientIds.GetEnumerator();
-        var buffers = new float[]?[2];
-        var turn = 0;
-        var next = Ahead();
-        try
-        {
-            while (next is not null)
-            {
-                var bag = next.GetAwaiter().GetResult();
-                next = Ahead();
-                yield return bag;
-            }
-        }
-        finally
-        {
-            // The background read uses one of the buffers, so it must finish before they are released.
-            next?.ContinueWith(static task => task.Exception, TaskScheduler.Default).GetAwaiter().GetResult();
-        }
-
-        Task<FeatureBag>? Ahead()
-        {
-            cancellationToken.ThrowIfCancellationRequested();
-            if (!order.MoveNext())
-                return null;
-            var (patient, slot) = (order.Current, turn ^= 1);
-            if (cache.TryGetValue(patient, out var bag))
-                return Task.FromResult(bag);
-            if (!full)
-                return Task.Run(() => Load(patient), cancellationToken);
-            return Task.Run(() => ReadInto(patient, ref buffers[slot]), cancellationToken);
-        }
-    }
-
     /// <summary>Reads a header once, and again if its file has changed.</summary>
     private BagHeader ReadHeader(string file) =>
         headers.GetOrAdd((file, FileStatus.Of(file)), _ => BagFile.ReadHeader(file, options.Reading));

@@ -155,14 +155,6 @@ internal sealed record ExtractionContract
     /// <summary>Gets the same contract with the tiles of a budget.</summary>
     internal ExtractionContract WithBudget(TileBudget budget) => this with { MaxTiles = budget.MaxTiles, Sampling = budget.Sampling };
 
-    internal static string WordOf(EncoderPrecision precision) => precision switch
-    {
-        EncoderPrecision.Float32 => "float32",
-        EncoderPrecision.Int8 => "int8",
-        EncoderPrecision.Fast8 => "fast8",
-        _ => throw new ArgumentOutOfRangeException(nameof(precision)),
-    };
-
     private static bool IsUsable(StainMatrix stain)
     {
         double Length(double[] v) => Math.Sqrt(v.Sum(x => x * x));

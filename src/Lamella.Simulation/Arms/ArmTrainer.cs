@@ -24,6 +24,11 @@ internal sealed class ArmTrainer(SimulationOptions options, SemaphoreSlim gate, 
             return;
         }
 
+        // No federation can run retired totals, and a finished study needs none.
+        var arms = data.SelectMany(seed => ArmRunner.TrainedArms(protocol, seed.Key).Select(arm => arm.Key).Where(seed.Value.Trains));
+        if (protocol.HasRetiredTotals && arms.Select(ArmRunner.RecordFile).Append(TallyFile).All(file => File.Exists(folder.PathOf(file))))
+            return;
+
         var samples = protocol.Sites.ToDictionary(s => s.Id, s => SamplesOf(s.Id, data.Values));
         await using var federation = new InProcessFederation(folder.PathOf("state", "federation"), protocol, samples, handlers,
             options.Time, options.Policy, Context);

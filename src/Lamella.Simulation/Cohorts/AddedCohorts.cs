@@ -68,14 +68,15 @@ internal sealed class AddedCohorts(string results, StudyProtocol study)
         var protocol = Extend(model.Protocol);
         var parts = Names.SelectMany(name => Divide(name, model.Name)).ToList();
         var members = parts.Select(part => new TalliedHospital(part.Name, part.Predictions.Count));
+        var hasSmallHospital = parts.Exists(part => IsSmall(part.Predictions));
         return model with
         {
             Course = course,
-            Figures = model.Figures with { Elsewhere = CompareWithOwnModels(protocol) ?? model.Figures.Elsewhere },
+            Figures = new OwnModelsOnCohorts(results, study, protocol).AddTo(model.Figures, showsEach: !hasSmallHospital),
             Protocol = protocol,
             DeclaredProtocol = Extend(model.DeclaredProtocol!),
             Tally = model.Tally.AddCohorts([.. members], TalliedPatients.Pool(parts.ConvertAll(part => part.Describe()))),
-            HasSmallCohortHospital = parts.Exists(part => IsSmall(part.Predictions)),
+            HasSmallCohortHospital = hasSmallHospital,
         };
     }
 
@@ -129,53 +130,12 @@ internal sealed class AddedCohorts(string results, StudyProtocol study)
         }
 
         PredictionsCsv.Write(folder, table with { Rows = [.. rows] }, model.Task);
-        if (AreGroup && study.HasExactTable(strategy))
-            TestOwnModels(model, tested, folder, cancellation);
+        if (AreGroup)
+            new OwnModelsOnCohorts(results, study, model).Test(tested, folder, cancellation);
         SlidesAlone.Test(results, study, model, tested, folder, cancellation);
         var values = CohortValues.Of(TalliedPatients.Pool(described)) with { Hospitals = sources.Count > 1 ? hospitals : null };
         JsonFile.Replace(Path.Combine(folder, ValuesName(strategy)), values, CohortValues.Format);
         return tested.Hospitals.Values.Select(hospital => hospital.Cohort);
-    }
-
-    private void TestOwnModels(StudyProtocol model, CohortExamples tested, string folder, CancellationToken cancellation)
-    {
-        // A passport's scale has noise, so the patients get that of the training.
-        var place = Path.Combine(results, SimulatedReports.PlaceOf(study, model));
-        var totals = ResultsModels.ReadTotals(place, model);
-        var patients = tested.Hospitals.SelectMany(own => own.Value.Data.WithTotals(totals).Test,
-            (own, patient) => patient with { PatientId = tested.NameOf(own.Key, patient.PatientId) }).ToList();
-        foreach (var arm in ListOwnArms(model))
-        {
-            var file = ResultsModels.FileOf(place, arm, strategy: null, tested.Model.Seed);
-            if (!File.Exists(file))
-                continue;
-            var own = tested.Model with { Weights = ModelFile.Read(UpdateLayout.ShapeOf(model), file) };
-            var rows = patients.Zip(own.Predict(patients, cancellation), (patient, result) =>
-                ArmContext.Row(tested.Protocol, tested.Protocol.Sites[0].Id, PredictionTable.Test, patient, [.. result.Scores]));
-            PredictionsCsv.Write(folder, new PredictionTable(arm, Strategy: null, tested.Model.Seed, [.. rows]), model.Task);
-        }
-    }
-
-    private static IEnumerable<string> ListOwnArms(StudyProtocol model) =>
-        OwnModelRules.HasOwnModels(model) ? model.MainSites.Select(ArmNames.Local) : [];
-
-    /// <returns>Null unless every cohort has tested the hospitals' own models.</returns>
-    private ArmDifference? CompareWithOwnModels(StudyProtocol model)
-    {
-        var seed = model.Seeds.Min();
-        PredictionTable? Read(string arm, string? strategy)
-        {
-            var name = PredictionsCsv.FileName(arm, strategy, seed);
-            var files = Names.Select(cohort => Path.Combine(CohortPredictions.FolderOf(results, cohort), name))
-                .Append(Path.Combine(results, SimulatedReports.PlaceOf(study, model), PredictionsCsv.FolderName, name)).ToList();
-            return files.TrueForAll(File.Exists)
-                ? new(arm, strategy, seed, [.. files.SelectMany(file => PredictionsCsv.Read(file).Rows)]) : null;
-        }
-
-        var own = ListOwnArms(model).Select(arm => Read(arm, strategy: null)).OfType<PredictionTable>().ToList();
-        if (own.Count == 0 || !study.HasExactTable(model.Strategies[0].Name))
-            return null;
-        return new OwnModelComparer(model, [Read(ArmNames.Federated, model.Strategies[0].Name)!, .. own]).CompareElsewhere();
     }
 
     private TestedCohort Measure(SiteId name, StudyProtocol model)

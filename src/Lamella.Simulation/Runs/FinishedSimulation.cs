@@ -31,7 +31,7 @@ internal static class FinishedSimulation
     private static void WriteReport(string results, string data, int? tried)
     {
         TorchEngine.UseThreads(LearningOptions.Default.Threads);
-        var study = Study.LoadResults(results, data).WithSlidesOf(results);
+        var study = Study.LoadResults(results, data).WithSlidesOf(results).Shared();
         var protocol = study.Protocol;
         var content = new StudyContent(study);
         using var folder = OutputFolder.Open(results, study, content);

@@ -16,11 +16,11 @@ internal sealed class FetcherProcess(Process process) : IAsyncDisposable
     public static async Task<FetcherProcess> StartAsync(string policy, string scratch)
     {
         var command = WorkerCommand.Find(Name, "fetcher");
-        InheritedDescriptors.CloseOnExec();
         var process = Process.Start(new ProcessStartInfo(command.Program, [.. command.Arguments, policy, scratch])
         {
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
+            InheritedHandles = [],
         })!;
         var (fetcher, reason) = (new FetcherProcess(process), await process.StandardOutput.ReadLineAsync());
         if (reason is "")

@@ -1,7 +1,7 @@
 namespace Lamella.Site;
 
 /// <summary>Represents how a job ended.</summary>
-internal abstract record JobOutcome
+internal closed record JobOutcome
 {
     private protected JobOutcome()
     {

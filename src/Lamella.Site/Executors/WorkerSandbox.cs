@@ -140,7 +140,9 @@ internal sealed class WorkerSandbox
     internal ProcessStartInfo StartOf(WorkerCommand command, JobFolder job, string site, int? cores, WorkerLimits limits)
     {
         var start = new ProcessStartInfo { RedirectStandardInput = true, RedirectStandardOutput = true, RedirectStandardError = true };
-        InheritedDescriptors.CloseOnExec();
+
+        // What this process has inherited must not reach a worker.
+        start.InheritedHandles = [];
         var spec = job.ReadJob();
         if (bwrap is null)
         {

@@ -71,7 +71,6 @@ internal sealed class OrderRunner(UpdatePipeline pipeline, Func<SiteOrder, Study
             {
                 RoundOrder round => await TrainAsync(round, study, cancellation),
                 ScoreOrder score => await ScoreAsync(score, study, cancellation),
-                _ => throw new ArgumentException($"Unknown order: {order.GetType().Name}.", nameof(order)),
             };
             onEnded(order, null);
         }

@@ -125,6 +125,5 @@ internal sealed class WorkResults(SiteAgentDependencies setup, SiteStatements st
             setup.Site, number, seen, order.Run, order.Round, order.ModelSha256, u.Update, u.Bytes, GetReported(order, u), u.FirstStep,
             u.Steps, u.Loss, u.HoldoutLoss, u.HoldoutSamples, u.BytesReceived),
         WorkFailure w => new WorkFailed(setup.Site, number, seen, order.Run, order.Round, w.Code, w.IsFinal),
-        _ => throw new ArgumentException($"Unknown result: {result.GetType().Name}.", nameof(result)),
     };
 }

@@ -23,7 +23,6 @@ internal sealed record RoundFiles(string Model, string? Control, string? Aggrega
     {
         RoundOrder round => (round.ModelSha256, round.ControlSha256, round.AggregatesSha256),
         ScoreOrder score => (score.ModelSha256, score.FitsSha256, score.AggregatesSha256),
-        _ => throw new ArgumentException($"Unknown order: {order.GetType().Name}.", nameof(order)),
     };
 
     /// <summary>Gets the inputs of an order's job.</summary>

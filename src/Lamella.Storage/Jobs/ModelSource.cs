@@ -6,7 +6,7 @@ namespace Lamella.Storage;
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "kind")]
 [JsonDerivedType(typeof(PassportModel), "passport")]
 [JsonDerivedType(typeof(ResultModels), "results")]
-internal abstract record ModelSource
+internal closed record ModelSource
 {
     internal abstract IEnumerable<string> Reads { get; }
 }

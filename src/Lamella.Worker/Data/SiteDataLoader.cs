@@ -29,18 +29,10 @@ internal sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, Site
     /// <summary>Reads the site's patients, split into training and test sets for a seed.</summary>
     public Cohort ReadCohort(ulong seed)
     {
-        if (source.Roster is { } roster)
-            return new RosterReader(roster, protocol, site.Id, source.Map, source.Folder).Read(seed, draws);
-        var known = new KnownPatients
-        {
-            IsCandidate = id => source.Members?.Contains(id) ?? true,
-            IsTrained = source.Trained is { } trained ? trained.Contains : null,
-            TrainedSlides = source.Trained?.Slides ?? [],
-            Earlier = source.Trained?.Earlier,
-            Begun = source.Begun,
-            Withdrawn = source.Trained?.Withdrawn ?? [],
-        };
-        return CohortReader.ReadWith(protocol, site.Id, source.Map, source.Folder, seed, draws, known);
+        // The models of one study differ only in the variables and the slides that they read.
+        var read = string.Join('\n', [.. protocol.Inputs.Clinical, "", .. protocol.Analyses?.ListVariables() ?? []]);
+        var key = new CohortKey(source, site.Id, seed, read, HasSlides: protocol.Inputs.Bags is not null);
+        return source.Cohorts?.GetOrAdd(key, _ => ReadTables(seed)) ?? ReadTables(seed);
     }
 
     /// <summary>Makes the roster of the study, whose whole protocol this loader must have.</summary>
@@ -92,7 +84,9 @@ internal sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, Site
     {
         RetiredKeys.RequireReadableInputs(protocol);
 
-        var fillsGaps = CovariateEncoder.FillsGaps(protocol, protocol.Plan.HasGuarantee(site.Id));
+        // An external hospital tests the model as a validation would.
+        var isValidated = site.Role == SiteRole.External && !protocol.HasOlderTotals;
+        var fillsGaps = !isValidated && CovariateEncoder.FillsGaps(protocol, protocol.Plan.HasGuarantee(site.Id));
         var encoder = fillsGaps ? CovariateEncoder.Fit(protocol, cohort) : CovariateEncoder.ForOthers(protocol);
         var folds = cohort.DealFolds?.Invoke(seed);
         var (validation, validated) = (DrawValidation(cohort, seed), DrawValidatedFolds(folds, seed));
@@ -145,6 +139,22 @@ internal sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, Site
             Cohort = cohort,
             HasOwnModel = TallyRules.HasOwnModel(protocol, [.. cohort.Train.Select(p => p.OutcomeValue)]),
         };
+    }
+
+    private Cohort ReadTables(ulong seed)
+    {
+        if (source.Roster is { } roster)
+            return new RosterReader(roster, protocol, site.Id, source.Map, source.Folder).Read(seed, draws);
+        var known = new KnownPatients
+        {
+            IsCandidate = id => source.Members?.Contains(id) ?? true,
+            IsTrained = source.Trained is { } trained ? trained.Contains : null,
+            TrainedSlides = source.Trained?.Slides ?? [],
+            Earlier = source.Trained?.Earlier,
+            Begun = source.Begun,
+            Withdrawn = source.Trained?.Withdrawn ?? [],
+        };
+        return CohortReader.ReadWith(protocol, site.Id, source.Map, source.Folder, seed, draws, known);
     }
 
     /// <summary>Gets the sums that leave the site; they are the same for every seed, so the tiles are read once.</summary>

@@ -8,10 +8,10 @@ internal static class EvaluationDrafter
     /// <param name="sites">The short names of the hospitals that test it.</param>
     /// <param name="output">The file for the protocol; the model's files go to the folder with its name.</param>
     /// <param name="replaces">Whether an existing protocol is replaced.</param>
-    /// <param name="epsilon">That of the hospitals' guarantee; null if they send exact totals.</param>
+    /// <param name="isExact">Whether the hospitals send exact totals, whatever is known of their agreement.</param>
     /// <exception cref="LamellaException">The model or a name is invalid, or the file exists.</exception>
     public static EvaluationDraftResult Draft(string model, string? protocolFile, IReadOnlyList<string> sites, string output,
-        bool replaces, double? epsilon = null)
+        bool replaces, bool isExact = true)
     {
         var file = Path.GetFullPath(output);
         if (Path.GetExtension(file) is not (".yaml" or ".yml"))
@@ -20,7 +20,7 @@ internal static class EvaluationDrafter
         if (File.Exists(file) && !replaces)
             throw new LamellaException(ErrorCodes.OutputNotEmpty, $"'{file}' exists.",
                 "Add --force to replace it, or choose another file with --out.");
-        return Write(Read(model, protocolFile), sites, file, epsilon);
+        return Write(Read(model, protocolFile), sites, file, isExact);
     }
 
     private static GivenModel Read(string path, string? protocolFile)
@@ -61,7 +61,7 @@ internal static class EvaluationDrafter
         return ColumnSums.Read(file, protocol, $"'{path}'");
     }
 
-    private static EvaluationDraftResult Write(GivenModel given, IReadOnlyList<string> sites, string file, double? epsilon)
+    private static EvaluationDraftResult Write(GivenModel given, IReadOnlyList<string> sites, string file, bool isExact)
     {
         var name = Path.GetFileNameWithoutExtension(file);
         foreach (var wrong in sites.Append(name).Where(n => !SiteId.IsValid(n)))
@@ -75,6 +75,7 @@ internal static class EvaluationDrafter
         {
             Origin = given.Folder is { ProvesIdentity: true } signed ? signed.Passport.TrainedSha256 : null,
         };
+        var epsilon = isExact ? null : EvaluationProtocol.ChooseEpsilon(model.Protocol, given.Folder?.Passport, sites);
         var protocol = EvaluationProtocol.Create(model.Protocol, name, sites, start, given.Folder?.Passport, epsilon);
         var text = ProtocolYaml.Write(protocol, protocol.Seeds);
         if (model.Features is { Declared: true, NamesEncoder: true } features)

@@ -38,7 +38,7 @@ internal sealed class SiteScoring(StudyProtocol study, RunId run, SiteData data)
 
         var patients = model.Patients.Scored;
         if (ScopeScores.JoinsFolds(protocol))
-            patients = new ScoredPatients(patients.Outcome, patients.Scores);
+            patients = new ScoredPatients(patients.Outcome, patients.Scores, patients.Outputs, patients.Time);
         var scores = ScopeScores.Of(protocol, patients, data.Draws.GetBootstrapSeed(run.Seed), ScopeNames.Site(data.Site.Id));
         var hash = arm == ArmNames.Federated ? model.Sha256 : AddSalt(model.Sha256);
         var rounded = scores.Metrics.Select(metric => metric.Round());

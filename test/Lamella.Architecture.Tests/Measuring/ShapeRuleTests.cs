@@ -181,7 +181,7 @@ public sealed class ShapeRuleTests : FolderTests, IClassFixture<ShapeRuleTests.T
             Trait[] traits =
             [
                 Trait.Binary, Trait.TableOnly, Trait.Three, Trait.OwnSplit, Trait.AlsoExternal, Trait.FromTable, Trait.ClinicalSignal,
-                Trait.OneSlide, Trait.StartingPolicy, Trait.ExactTotals,
+                Trait.OneSlide, Trait.StartingPolicy,
             ];
             Trail = await ShapeRunner.RunAsync(new StudyShape(1, traits), folder.FullName, endsAtReport: false, CancellationToken.None);
         }

@@ -44,12 +44,12 @@ public sealed class HospitalCheckTests : DraftTests
 
     [Theory]
     [InlineData(30, 3, "The hospitals' own figures of the training patients will be withheld")]
-    [InlineData(4, 0, "Warning: The totals of the training patients will be withheld")]
+    [InlineData(2, 2, "Warning: The totals of the training patients will be withheld")]
     public void The_check_predicts_what_a_small_hospital_withholds(int second, int third, string words)
     {
-        var study = Draft(new RandomConsortium(4) { Sizes = third > 0 ? [40, second, third] : [40, second], HasOddHospitals = false });
+        var study = Draft(new RandomConsortium(4) { Sizes = [40, second, third], HasOddHospitals = false });
 
-        var check = study.Check();
+        var check = study.Check("--set", "sites.h1.role=train", "sites.h2.role=train");
 
         Assert.Contains(words, check.Output);
     }

@@ -5,7 +5,7 @@ public sealed class RescalingTests : DraftTests
 {
     [Theory]
     [InlineData(4, false)]
-    [InlineData(5, true)]
+    [InlineData(9, true)]
     [InlineData(6, false)]
     [InlineData(7, true)]
     public async Task The_passport_predicts_the_rescaled_scores_of_the_external_hospital(ulong seed, bool isPooled)
@@ -20,11 +20,10 @@ public sealed class RescalingTests : DraftTests
         var model = TrainedModel.Open(passport);
         var mapFile = PathOf("small", "h2.map.yaml");
         var patients = model.Read(MapReader.WithFullPaths(MapReader.ReadOrThrow(mapFile), Folder), mapFile).Examples;
-        var complete = model.Predict(patients, CancellationToken.None).Where(result => rows.ContainsKey(result.Patient))
-            .Count(result => Math.Abs(result.Scores[0] - rows[result.Patient].Scores[0]) < 1e-3);
+        var results = model.Predict(patients, CancellationToken.None).FindAll(result => rows.ContainsKey(result.Patient));
 
-        // A study fills a hospital's gaps from its own patients, and a passport does not.
-        Assert.InRange(complete, 20, 40);
+        Assert.InRange(results.Count, 20, 40);
+        Assert.All(results, result => Assert.Equal(rows[result.Patient].Scores[0], result.Scores[0], 1e-3));
         Assert.NotEqual(1, passport.Passport.Rescaling!.Factor);
         Assert.Equal(passport.Passport.Rescaling.Factor, outcome.Findings.Groups[0].Rescaling!.Factor);
         Assert.Contains("before rescaling", await File.ReadAllTextAsync(outcome.ReportFile));

@@ -64,7 +64,7 @@ public sealed class SharingTests : FolderTests
     }
 
     [Fact]
-    public void A_small_part_of_a_test_set_is_not_public_and_neither_is_its_common_outcome()
+    public void A_small_part_of_a_test_set_is_not_public_and_its_rare_outcome_is_a_range()
     {
         // Ash and Oak hold out 12 patients each, and Yew 2. None of them has responded.
         var rows = from hospital in Hospitals
@@ -75,7 +75,7 @@ public sealed class SharingTests : FolderTests
 
         var ofYew = System.Xml.Linq.XDocument.Parse(report).Descendants("tr").First(row => row.Elements().First().Value == "yew");
         Assert.Equal(["yew", "trains", "withheld", "30", "withheld"], ofYew.Elements().Select(cell => cell.Value));
-        Assert.Contains("response: 1,30 (33 %),withheld", File.ReadAllText(PathOf("results", "patients.csv")));
+        Assert.Contains("response: 1,30 (33 %),0 to 4", File.ReadAllText(PathOf("results", "patients.csv")));
         Assert.DoesNotMatch("same class|32 of 116", report);
     }
 

@@ -168,8 +168,30 @@ public sealed class DefaultProtectionTests : FolderTests
             AssertShowsNoise(study);
         }
 
-        void AssertShowsNoise(string results) => Assert.Matches(@"Differential privacy adds noise with a standard deviation of \d\.\d{3}",
+        void AssertShowsNoise(string results) => Assert.Matches(@"with noise of standard deviation \d\.\d{3}",
             StudyFiles.Read(consortium.PathOf(results))!.Findings.Accuracy!.Headline);
+    }
+
+    [Fact]
+    public async Task Beside_a_hospital_of_three_the_others_sign_no_figures_and_the_totals_stay_exact()
+    {
+        await using var consortium = await AskAsync(hasProcesses: false);
+        string[] sites = ["north", "south", "east"];
+        foreach (var site in sites)
+            await DoAsync("site", "policy", consortium.PlaceOf(site), "--agreement", "Agreement of 1 March");
+        await DraftAsync(consortium, "small", "--agreement", "--head", "linear", "--without", "west");
+        foreach (var site in sites)
+            await consortium.ReadAndApproveAsync(site, "small", "Dr Steward");
+
+        await consortium.FetchAsync();
+
+        using var ledger = LedgerSource.Open(consortium.PathOf("fetched", StudyDownload.Ledger));
+        var signed = ledger.Select(entry => EventEncoding.Decode(entry.Body.AsSpan())).OfType<ModelScored>().ToList();
+        Assert.Equal(sites.Order(), signed.Select(one => one.Site.Value).Distinct().Order());
+        Assert.All(signed, one => Assert.Empty(one.Metrics));
+        var findings = StudyFiles.Read(consortium.PathOf("fetched"))!.Findings;
+        Assert.True(findings.Groups[0].Totals.IsExact);
+        Assert.NotNull(findings.Headline!.Value);
     }
 
     [Fact]

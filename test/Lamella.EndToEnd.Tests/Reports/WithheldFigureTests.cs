@@ -41,7 +41,7 @@ public sealed class WithheldFigureTests : DraftTests
     }
 
     [Fact]
-    public async Task An_external_hospital_of_three_costs_the_others_their_own_figures_and_not_the_totals()
+    public async Task An_external_hospital_of_three_does_not_cost_the_others_their_totals()
     {
         var findings = await SimulateAsync([50, 50, 50, 45, 3], "death,months",
             (_, i, age) => $"{Math.Min(1, i % 3)},{40 * Math.Exp((60 - age) / 20):0.0}", "--external", "h2", "h3", "h4");
@@ -50,7 +50,7 @@ public sealed class WithheldFigureTests : DraftTests
             Text(findings.GetProperty("accuracy"), "headline"));
         Assert.Equal(JsonValueKind.Number, Figure(findings, "external").GetProperty("value").ValueKind);
         var page = File.ReadAllText(reportFile!);
-        Assert.Contains(ExactRules.OwnFiguresWithheld, page);
+        Assert.Contains("These hospitals have no public result: h4 (external).", page);
         Assert.DoesNotContain("No external validation", page);
     }
 
@@ -64,7 +64,7 @@ public sealed class WithheldFigureTests : DraftTests
             _ => "early",
         }, "--external", "h2", "h3");
 
-        Assert.Equal(JsonValueKind.Number, Figure(findings, "external").GetProperty("value").ValueKind);
+        Assert.Equal(JsonValueKind.Null, Figure(findings, "external").GetProperty("value").ValueKind);
         var page = File.ReadAllText(reportFile!);
         Assert.Contains("Within hospitals, where rare classes weigh little", page);
         Assert.DoesNotContain("No external validation", page);

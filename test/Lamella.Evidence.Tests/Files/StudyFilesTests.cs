@@ -56,7 +56,7 @@ public sealed partial class StudyFilesTests : FolderTests
         const int OwnModelsElsewhere = 3 * 2;
         Assert.Equal(1 + (rows * MetricSet.For(protocol.Task).Metrics.Length) + OwnModelsElsewhere, summary.Length);
         Assert.All(summary.Skip(1), line => Assert.Contains(",,,,,0,", line));
-        Assert.DoesNotMatch(@"\d \(\d", File.ReadAllText(PathOf("patients.csv")));
+        Assert.False(File.Exists(PathOf("patients.csv")));
     }
 
     [Fact]

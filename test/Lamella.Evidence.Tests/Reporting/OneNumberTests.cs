@@ -30,12 +30,12 @@ public sealed class OneNumberTests : FolderTests
     }
 
     [Fact]
-    public void Counts_with_noise_meet_the_checklists_only_in_part()
+    public void Exact_counts_meet_the_checklists()
     {
         StudyFiles.Write(Folder, [CreateReport()]);
 
-        Assert.All(["20a", "20b", "21"], item => Assert.Contains("exact counts", ReadItem(TripodChecklist.FileName, item).Authors));
-        Assert.All(["12", "13"], item => Assert.Contains("exact counts", ReadItem(RemarkChecklist.FileName, item).Authors));
+        Assert.All(["20a", "20b", "21"], item => Assert.DoesNotContain("exact counts", ReadItem(TripodChecklist.FileName, item).Authors));
+        Assert.All(["12", "13"], item => Assert.DoesNotContain("exact counts", ReadItem(RemarkChecklist.FileName, item).Authors));
         Assert.All(["12e", "23a", "23b"], item => Assert.Empty(ReadItem(TripodChecklist.FileName, item).Authors));
     }
 

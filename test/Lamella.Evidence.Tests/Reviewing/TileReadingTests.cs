@@ -22,7 +22,7 @@ public sealed class TileReadingTests : FolderTests
         const double Error = (One + Other) / 2;
         static double Odds(double share) =>
             ((share * (1 - Error)) + ((1 - share) * Error)) / (((1 - share) * (1 - Error)) + (share * Error));
-        var ratio = OddsRatio.Of(reading.Count(5)!.TableOf("tumour", isHigh: true)!)!.Value;
+        var ratio = CommonOdds.Measure(reading.Count(5)!.TableOf("tumour", isHigh: true)!)!.Value;
         Assert.Equal(1, ratio.Value / (Odds(Decisive) / Odds(Random)), 0.05);
         Assert.InRange(Odds(Decisive) / Odds(Random), ratio.Interval.Low, ratio.Interval.High);
         Assert.Equal(Tiles, reading.Tiles.Count);

@@ -18,7 +18,7 @@ public class InfluenceTests
         Assert.Equal(0.014037698412698 + 0.019760664682540 - (2 * 0.013938492063492),
             Variance(counts => first(counts) - second(counts)), 1e-8);
 
-        double Variance(Statistic statistic) => Influence.Of(statistic, Outcome.Length, strata)!.Sum(u => u * u);
+        double Variance(Statistic statistic) => Perturb(statistic, Outcome.Length, strata)!.Sum(u => u * u);
     }
 
     [Fact]
@@ -28,7 +28,7 @@ public class InfluenceTests
         float[] risk = [.9f, .2f, 1.4f, .3f, -.5f, .8f, .7f, -.9f, .1f, .6f];
         double[] expected = [-0.008125, 0.009375, 0.016875, 0.015, 0.013125, -0.033125, -0.033125, 0.013125, 0.015, -0.008125];
         var statistic = MetricSet.For(new SurvivalTask("t", "e")).Primary.Prepare(new ScoredPatients(events, risk, 1, time));
-        Assert.All(Influence.Of(statistic, time.Length, strata: null)!.Zip(expected), pair => Assert.Equal(pair.Second, pair.First, 1e-8));
+        Assert.All(Perturb(statistic, time.Length, strata: null)!.Zip(expected), pair => Assert.Equal(pair.Second, pair.First, 1e-8));
     }
 
     [Theory]
@@ -50,7 +50,7 @@ public class InfluenceTests
             var scored = new ScoredPatients(outcome, Draw(90 * task.Outputs, 9), task.Outputs, time) { Groups = groups };
             var strata = Bootstrap.Strata(task, scored);
 
-            Assert.Equal(Influence.Of(metric.Prepare(scored), 90, strata)!, Influence.OfPrimary(task, scored, strata)!,
+            Assert.Equal(Perturb(metric.Prepare(scored), 90, strata)!, Influence.OfPrimary(task, scored, strata)!,
                 (a, b) => Math.Abs(a - b) < 1e-8);
         }
     }
@@ -59,6 +59,17 @@ public class InfluenceTests
     public void A_class_of_one_patient_has_no_variance()
     {
         var statistic = MetricSet.For(new BinaryTask("y", "1")).Primary.Prepare(new ScoredPatients([1, 0, 0], [.9f, .1f, .2f]));
-        Assert.Null(Influence.Of(statistic, 3, [1, 0, 0]));
+        Assert.Null(Perturb(statistic, 3, [1, 0, 0]));
+    }
+
+    /// <summary>Gets each patient's influence from tiny changes of her weight.</summary>
+    private static double[]? Perturb(Statistic statistic, int patients, IReadOnlyList<int>? strata)
+    {
+        const int Weight = 1 << 14;
+        double? Weigh(int patient, int weight) =>
+            statistic([.. Enumerable.Range(0, patients).Select(place => place == patient ? weight : Weight)]);
+
+        var changes = Enumerable.Range(0, patients).Select(patient => Weigh(patient, Weight + 1) - Weigh(patient, Weight - 1));
+        return Influence.Scale([.. changes.Select(change => change!.Value * Weight / 2)], strata);
     }
 }

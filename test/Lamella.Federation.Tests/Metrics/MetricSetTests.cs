@@ -97,11 +97,10 @@ public class MetricSetTests
     }
 
     /// <summary>
-    /// R 4.2: coef(summary(glm(y ~ qlogis(p), binomial, control = list(epsilon = 1e-14)))) and, for each t,
-    /// (sum(p >= t and y == 1) - sum(p >= t and y == 0) * t / (1 - t)) / 14
+    /// R 4.2: coef(summary(glm(y ~ qlogis(p), binomial, control = list(epsilon = 1e-14))))
     /// </summary>
     [Fact]
-    public void Calibration_and_net_benefit_are_those_of_R()
+    public void Calibration_is_that_of_R()
     {
         float[] y = [1, 1, 1, 1, 1, 1, 0, 0, 0, 0, 0, 0, 0, 0];
         float[] p = [.. new[] { 58, 53, 49, 40, 35, 20, 46, 39, 31, 28, 21, 19, 12, 4 }.Select(v => v / 64f)];
@@ -109,20 +108,6 @@ public class MetricSetTests
         Assert.Equal(-0.497598010095888, line.Intercept, 1e-8);
         Assert.Equal(1.379193081572548, line.Slope, 1e-8);
         Assert.Equal(0.782384466389550, line.SlopeError, 1e-8);
-        Assert.Equal(0.321428571428571, DecisionCurve.NetBenefit(p, y, .2), 1e-8);
-        Assert.Equal(0.214285714285714, DecisionCurve.NetBenefit(p, y, .5), 1e-8);
-        Assert.Equal(0.047619047619048, DecisionCurve.NetBenefit(p, y, .7), 1e-8);
-        Assert.Equal(-0.904761904761904, DecisionCurve.NetBenefit(Array.ConvertAll(p, _ => 1f), y, .7), 1e-8);
-    }
-
-    [Fact]
-    public void Calibration_groups_are_of_nearly_equal_size()
-    {
-        var p = Enumerable.Range(0, 23).Select(i => i / 23f).ToArray();
-        var groups = Calibration.Groups(p, p.Select(x => x > 0.5f ? 1f : 0f).ToArray(), 10);
-        Assert.Equal([5, 6, 6, 6], groups.Select(g => g.Patients).Order());
-        Assert.All(groups, g => Assert.InRange(g.Observed, g.Low, g.High));
-        Assert.Empty(Calibration.Groups([], [], 10));
     }
 
     [Theory]

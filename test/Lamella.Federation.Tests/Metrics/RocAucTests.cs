@@ -44,14 +44,7 @@ public class RocAucTests
             }
         }
 
-        var curve = RocCurve.Of(scores, outcome);
-        var area = 0.0;
-        for (var k = 1; k < curve.Length; k++)
-            area += (curve[k].FalsePositiveRate - curve[k - 1].FalsePositiveRate)
-                * (curve[k].TruePositiveRate + curve[k - 1].TruePositiveRate) / 2;
         Assert.Equal(won / pairs, RocAuc.Of(scores, outcome)!.Value, 12);
-        Assert.Equal(won / pairs, area, 12);
-        Assert.Equal(new RocPoint(1, 1), curve[^1]);
     }
 
     [Fact]

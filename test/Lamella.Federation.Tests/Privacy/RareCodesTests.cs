@@ -50,12 +50,12 @@ public sealed class RareCodesTests
     [Fact]
     public void The_first_table_has_shares_means_and_gaps_and_withholds_two_groups_for_a_small_one()
     {
-        var table = new FirstTable(Study);
-        double[][] rows = [.. Enumerable.Range(0, 200).Select(i =>
-            new[] { i < 3 ? 2 : i < 60 ? 1 : 0, i < 40 ? double.NaN : i % 2, i % 4 / 3,
-            60 + (8 * (i % 2)), i % 5 / 4 })];
+        // Half of the doses are 60, and half 68.
+        var dose = Study.Dictionary.Single(variable => variable.Name == "dose");
+        var scaled = new[] { 60, 68 }.Select(value => (value - dose.Typical!.Value) / dose.Spread!.Value).ToList();
+        double[] sums = [200, 140, 57, 3, 80, 80, 150, 50, 200, 100 * scaled.Sum(), 100 * scaled.Sum(value => value * value), 160, 40];
 
-        var described = table.Describe(table.Sum(rows, [.. rows.Select(_ => 1.0)]));
+        var described = new FirstTable(Study).Describe(sums);
 
         Assert.Equal(
         [

@@ -76,7 +76,7 @@ public class TileCountsTests
         {
             var hospitals = Enumerable.Range(0, 4).Select(_ => TileCounts.Of(
                 Draw((_, _) => draw.NextDouble() is var x && x < share ? 0 : x < 0.98 ? 1 : 3), Asked, 1, null, 5)!).ToList();
-            found.AddRange(Asked.Where(tissue => OddsRatio.Of([.. hospitals.Select(h => h.TableOf(tissue, isHigh: true))
+            found.AddRange(Asked.Where(tissue => CommonOdds.Measure([.. hospitals.Select(h => h.TableOf(tissue, isHigh: true))
                 .OfType<TwoByTwo>()])?.Interval is { Low: > 1 } or { High: < 1 }));
         }
 
@@ -111,7 +111,7 @@ public class TileCountsTests
         Assert.True(plain / (double)Studies > 0.1, $"{plain} of {Studies}");
 
         int Draw() => draw.NextDouble() < 0.4 ? 0 : 1;
-        static bool Excludes1(TwoByTwo table) => OddsRatio.Of(table)!.Value.Interval is { Low: > 1 } or { High: < 1 };
+        static bool Excludes1(TwoByTwo table) => CommonOdds.Measure(table)!.Value.Interval is { Low: > 1 } or { High: < 1 };
     }
 
     /// <summary>Gets the usual reading: of 30 patients, three tiles that raise results, three that lower them, and six others.</summary>

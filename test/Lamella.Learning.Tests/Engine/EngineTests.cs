@@ -5,19 +5,6 @@ namespace Lamella.Learning.Tests;
 public sealed class EngineTests
 {
     [Fact]
-    public void Variables_set_inside_the_process_are_not_in_force()
-    {
-        if (!OperatingSystem.IsLinux())
-            throw new SkipTestException("it takes Linux");
-        var before = ThreadVariables.Create(3).Keys.ToDictionary(name => name, Environment.GetEnvironmentVariable);
-        foreach (var (name, value) in ThreadVariables.Create(3))
-            Environment.SetEnvironmentVariable(name, value);
-        Assert.False(OpenMpEnvironment.IsInForce(3));
-        foreach (var (name, value) in before)
-            Environment.SetEnvironmentVariable(name, value);
-    }
-
-    [Fact]
     public void Threads_are_those_asked_for()
     {
         TorchEngine.UseThreads(1);

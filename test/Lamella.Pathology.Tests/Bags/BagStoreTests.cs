@@ -122,35 +122,6 @@ public sealed class BagStoreTests : FolderTests
         Assert.ThrowsCode(ErrorCodes.ContractMismatch, () => BagStore.Open(Folder).RequireOneContract(["a", "b"]), "b.h5", field);
     }
 
-    [Theory]
-    [InlineData(0)]
-    [InlineData(30)]
-    [InlineData(1 << 20)]
-    public void The_stream_gives_the_same_bags_as_loading_whatever_fits_in_memory(long cacheBytes)
-    {
-        Write("a", "b", "c", "d");
-        var store = BagStore.Open(Folder, new BagStoreOptions { CacheBytes = cacheBytes });
-        string[] order = ["c", "a", "a", "d", "b", "c", "d"];
-        var seen = 0;
-        foreach (var bag in store.Stream(order))
-        {
-            Assert.Equal(order[seen], bag.PatientId);
-            Assert.Equal(BagFile.Read(PathOf(order[seen] + ".h5")).Features.ToArray(), bag.Features.ToArray());
-            seen++;
-        }
-
-        Assert.Equal(order.Length, seen);
-    }
-
-    [Fact]
-    public void The_stream_can_be_left_early_and_says_what_is_missing()
-    {
-        Write("a", "b");
-        var store = BagStore.Open(Folder, new BagStoreOptions { CacheBytes = 0 });
-        Assert.Equal("a", store.Stream(["a", "b", "a"]).First().PatientId);
-        Assert.Throws<LamellaException>(() => store.Stream(["a", "nobody"]).Count());
-    }
-
     [Fact]
     public async Task Loading_from_several_threads_gives_whole_bags()
     {

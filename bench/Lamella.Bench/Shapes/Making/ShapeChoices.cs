@@ -26,7 +26,6 @@ internal static class ShapeChoices
         [Trait.FromTable] = [Trait.WithoutHospital],
         [Trait.OnlySimulated] = [Trait.Processes, Trait.FirstPolicy, Trait.SecondPolicy, Trait.ThirdPolicy],
         [Trait.SmallStudy] = [Trait.Thirty],
-        [Trait.NoisyTotals] = [Trait.OnlySimulated],
         [Trait.ManyColumns] = [Trait.SlidesOnly],
         [Trait.AlsoExternal] = [Trait.DraftedSplit, Trait.External, Trait.LaterValidation, Trait.FromAnswers],
         [Trait.SlidesHelpInTraining] =
@@ -72,7 +71,6 @@ internal static class ShapeChoices
         [(Trait.NoCopies, 2), (Trait.CopiedSlides, 1)],
         [(Trait.FixedTable, 4), (Trait.GrowingTable, 1)],
         [(Trait.UsualSize, 1), (Trait.SmallStudy, 1)],
-        [(Trait.ExactTotals, 3), (Trait.NoisyTotals, 1)],
         Twists,
     ];
 

@@ -10,7 +10,7 @@ internal static class ShapedPolicy
         studies: ["*"]
         purposes: ["*"]
         approval: {names: ["*"], accounts: ["*"], persons: 1}
-        metrics: [training-loss, holdout-loss, column-sums, test-metrics, analyses]
+        metrics: [training-loss, holdout-loss, column-sums, test-metrics, analyses, exact-totals]
         smallestCell: 5
         tellCounts: false
         updates:
@@ -59,7 +59,6 @@ internal static class ShapedPolicy
         if (shape.Has(Trait.ThirdPolicy))
             return Third;
 
-        var starting = DefaultPolicy.CreateText(Loopback);
-        return shape.Has(Trait.NoisyTotals) ? starting.Replace(", exact-totals", "") : starting;
+        return DefaultPolicy.CreateText(Loopback);
     }
 }

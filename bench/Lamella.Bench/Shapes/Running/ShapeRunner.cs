@@ -75,7 +75,8 @@ internal sealed class ShapeRunner(StudyTrail trail, UserTerminal terminal)
     {
         var maps = Path.Combine(trail.Folder, "validation");
         var protocol = maps + ".yaml";
-        if (!await terminal.TypeAsync(["study", "evaluate", trail.Results, "--out", protocol, "--sites", .. ShapedHospital.Testing]))
+        if (!await terminal.TypeAsync(["study", "evaluate", trail.Results, "--agreement", "--out", protocol, "--sites",
+            .. ShapedHospital.Testing]))
             return;
         var first = trail.Patients[0].Hospital;
         var map = (await File.ReadAllTextAsync(draft.GetMap(first))).Replace(ShapedPatients.Table, ShapedPatients.LaterTable);

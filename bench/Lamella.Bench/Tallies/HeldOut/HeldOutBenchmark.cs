@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+
 namespace Lamella.Bench;
 
 /// <summary>Measures the errors of a validation's figure, and the coverage of its interval, under both protections.</summary>
@@ -7,6 +9,9 @@ internal sealed class HeldOutBenchmark(int studies) : IBenchmark
     private const double MinCoveredPercent = 92;
 
     private static readonly (int Patients, int Hospitals)[] Sizes = [(60, 1), (200, 2), (1000, 3)];
+
+    /// <summary>A seed has the same population at every size.</summary>
+    private readonly ConcurrentDictionary<(string Task, string Scores, int Seed), double?> truths = new();
 
     public string Name => "held-out";
 
@@ -24,14 +29,13 @@ internal sealed class HeldOutBenchmark(int studies) : IBenchmark
     /// <returns>
     /// The figure's distance from that of the patients, and whether its interval has that of many more; null without one.
     /// </returns>
-    public static (double Error, bool IsCovered)? Try(HeldOutStudy study)
+    /// <param name="truth">The figure of many more patients, if it is known already.</param>
+    public static (double Error, bool IsCovered)? Try(HeldOutStudy study, double? truth = null)
     {
-        double? Measure(List<HeldOutPatient> patients) =>
-            PatientMetric.Measure(study.Protocol.Task, study.Describe(patients).Scored)?.Value;
-        if (study.Tally().Overall is not { } shown || Measure(study.Patients) is not { } exact)
+        if (study.Tally().Overall is not { } shown || Measure(study, study.Patients) is not { } exact)
             return null;
 
-        var truth = Measure(study.Draw(Population, hospitals: 1));
+        truth ??= MeasureTruth(study);
         var interval = shown.GetMetricInterval();
         return (Math.Abs(shown.Value - exact), interval.Low <= truth && truth <= interval.High);
     }
@@ -48,11 +52,21 @@ internal sealed class HeldOutBenchmark(int studies) : IBenchmark
         return rows;
     }
 
+    private static double? Measure(HeldOutStudy study, List<HeldOutPatient> patients) =>
+        MetricSet.For(study.Protocol.Task).Primary.Compute(study.Describe(patients).Scored);
+
+    private static double? MeasureTruth(HeldOutStudy study) => Measure(study, study.Draw(Population, hospitals: 1));
+
     private BenchmarkRow[] Measure(string task, (int Patients, int Hospitals) size, string scores, double? epsilon)
     {
-        HeldOutStudy Create(int seed) =>
-            new(HeldOutStudy.Tasks[task], size.Patients, size.Hospitals, seed, epsilon) { Distort = Scores[scores] };
-        var trials = TallyTrial.Repeat(studies, seed => Try(Create(seed))).OfType<(double Error, bool IsCovered)>().ToList();
+        (double Error, bool IsCovered)? TrySeed(int seed)
+        {
+            var study =
+                new HeldOutStudy(HeldOutStudy.Tasks[task], size.Patients, size.Hospitals, seed, epsilon) { Distort = Scores[scores] };
+            return Try(study, truths.GetOrAdd((task, scores, seed), _ => MeasureTruth(study)));
+        }
+
+        var trials = TallyTrial.Repeat(studies, TrySeed).OfType<(double Error, bool IsCovered)>().ToList();
         var name = $"{Name}/{task}/{size.Patients}/{(epsilon is null ? "exact" : $"private, {scores} scores")}";
         var covered = 100.0 * trials.Count(trial => trial.IsCovered) / trials.Count;
         return

@@ -7,7 +7,7 @@ namespace Lamella.Bench;
 internal sealed class RescalingBenchmark : IBenchmark
 {
     private static readonly int[] Sizes = [80, 150, 250];
-    private static readonly double[] Spreads = [0.25, 0.5, 1];
+    private static readonly double[] Spreads = [0.15, 0.25, 0.5];
     private static readonly (string Name, int Draws, string[] Options)[] Models =
         [("regression", 102, ["--head", "linear"]), ("network", 24, [])];
 
@@ -25,10 +25,11 @@ internal sealed class RescalingBenchmark : IBenchmark
         {
             var folder = Path.Combine(scratch, task.Name);
             var patients = task.WriteBags(source, folder);
+            var institutions = patients.ToDictionary(patient => patient["case_id"], patient => patient["institution"]);
             foreach (var (model, draws, options) in Models)
             {
                 var draft = new LoadedDraft(task.Draft(patients, Sizes[1], folder, model, options));
-                var trials = AllCores.Select([.. Enumerable.Range(1, draws)], draw => Try(draft, draw));
+                var trials = AllCores.Select([.. Enumerable.Range(1, draws)], draw => Try(draft, institutions, draw));
                 rows.AddRange(Summarise($"{Name}/{task.Name}/{model}", [.. trials]));
             }
         }
@@ -57,10 +58,9 @@ internal sealed class RescalingBenchmark : IBenchmark
         }
     }
 
-    private static Trial Try(LoadedDraft draft, int draw)
+    private static Trial Try(LoadedDraft draft, Dictionary<string, string> institutions, int draw)
     {
-        // The second part of a case's id names the institution.
-        var drawn = draft.Draw(Sizes[draw % Sizes.Length], draw, patient => patient.PatientId.Split('-')[1]);
+        var drawn = draft.Draw(Sizes[draw % Sizes.Length], draw, patient => institutions[patient.PatientId]);
         var model = draft.Model;
         var score = draft.Train(drawn.Training, draw);
         var outOfFold = score(drawn.Training);

@@ -102,7 +102,7 @@ internal sealed class ExactEvaluator : IEvaluator
         var cell = model.Reporting.MinimumCell;
         if (model.Task is RegressionTask)
         {
-            group = group with { Overall = group.Widen(new OverallRSquared(exact.Bins.Scores).Read(group.Totals, cell)) };
+            group = group with { Overall = group.Widen(OverallRSquared.Read(group.Totals, cell)) };
             return group.Overall is null ? group : new WithinEstimates(group, classSizes: []).Read();
         }
 

@@ -115,7 +115,7 @@ internal sealed class NoisyEvaluator : IEvaluator
     private Estimate? ReadOverall(GroupEstimates group, NoisyBins bins)
     {
         if (model.Task is RegressionTask)
-            return new OverallRSquared(group.Plan.Bins).Read(group.Totals, model.Reporting.MinimumCell);
+            return OverallRSquared.Read(group.Totals, model.Reporting.MinimumCell);
 
         // Noise on the many bins of a C-index can feign enough events.
         var hasFewEvents = model.Task is SurvivalTask && group.Outcomes?[1] < bins.GetSmallestClass(group.Totals.CountNoise);

@@ -63,25 +63,23 @@ internal sealed class AccuracyAnswer(ReportView view)
     private string DescribeFigure(ReportedFigure figure)
     {
         var sentence = StateFigure(figure);
-        return IsOnlyWithin(figure) ? $"Within hospitals, {sentence}" : ReportFormat.Capital(sentence) + DescribeNoise(figure.Kind);
+        return IsOnlyWithin(figure) ? $"Within hospitals, {sentence}" : ReportFormat.Capital(sentence);
     }
 
     private bool IsPrivate(FigureKind kind) => view.FindGroup(kind)?.Totals.IsPrivate is true;
 
-    /// <summary>Gets a sentence after a space; empty for a figure without noise.</summary>
-    private string DescribeNoise(FigureKind kind)
-    {
-        if (view.FindGroup(kind)?.Totals.FigureNoise is not { } noise)
-            return "";
-        var source = IsPrivate(kind) ? "Differential privacy adds" : "Its sums add";
-        return $" {source} noise with a standard deviation of {noise:0.000}, which the interval includes.";
-    }
+    /// <summary>Gets a clause; empty for a figure without noise.</summary>
+    private string DescribeNoise(ReportedFigure figure) =>
+        !IsOnlyWithin(figure) && view.FindGroup(figure.Kind)?.Totals.FigureNoise is { } noise
+            ? $", with noise of standard deviation {noise:0.000}"
+            : "";
 
     private string StateFigure(ReportedFigure figure)
     {
         var patients = (IsPrivate(figure.Kind) ? "roughly " : "") + ReportFormat.Count(figure.Patients, "patient");
         var reached = $"reached {view.MetricName} {ReportFormat.ValueWithInterval(figure)}";
-        var result = $"{ModelWords.NameByInputs(protocol)} {reached}{DescribeClasses(figure)}{DescribeDoubt(figure)}.";
+        var result =
+            $"{ModelWords.NameByInputs(protocol)} {reached}{DescribeClasses(figure)}{DescribeNoise(figure)}{DescribeDoubt(figure)}.";
         var whose = protocol.Setting.IfSeveral($" of {ReportFormat.Count(figure.Hospitals, "hospital")}");
         if (figure.Kind == FigureKind.TestSet)
             return $"on the test set of {patients}{whose}, the released {result}";
@@ -142,8 +140,10 @@ internal sealed class AccuracyAnswer(ReportView view)
         const string OutOfFold = "In this cross-validation, each patient was tested by a model that had not seen them.";
         if (kind == FigureKind.Overall && protocol.Split is CrossValidation)
             yield return IsPrivate(kind) ? GuaranteeTexts.Testing : OutOfFold;
+        if (IsPrivate(kind))
+            yield return "The noise is that of differential privacy, and the interval includes it.";
         if (IsPrivate(kind) && protocol.Task is RegressionTask)
-            yield return "Differential privacy also makes large errors count less.";
+            yield return "It also makes large errors count less.";
     }
 
     private int CountExternal() => FigureList.ListExternalSites(protocol).Except(view.Course.AbsentHospitals).Count();

@@ -112,6 +112,9 @@ internal static class ElsewhereAnswer
         if (view.Figures.Elsewhere is not null)
             return "The figure would describe a small group of external patients.";
 
+        if (view.Protocol.ExternalPrivacy is not null)
+            return "With differential privacy, the external hospitals test only the primary model.";
+
         var hasExternal = view.Protocol.Plan.Groups.HeldOut.Contains(PatientGroup.External) && view.Protocol.AddedCohorts.IsEmpty;
         if (!hasExternal && view.Setting.IsPooled)
             return "That takes three hospitals that train, some of them with enough patients for a model of their own.";

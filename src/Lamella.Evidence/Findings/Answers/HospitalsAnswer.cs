@@ -24,8 +24,8 @@ internal sealed class HospitalsAnswer(ReportView view)
         var hospitals = new HospitalShare(difference.Hospitals, view);
         var evidence = $"The {view.MetricName} of the {view.Setting.Manner} model minus that of a hospital\u2019s own model is "
             + $"{ReportFormat.DifferenceWithInterval(difference)}, within {hospitals.WithPatients(difference.Patients, protocol)}.";
-        if (difference.OfModel is { } federated)
-            evidence += DescribeBothSides(federated, difference.Value!.Value);
+        if (protocol is { Split: CrossValidation, Task: not RegressionTask })
+            evidence += " It compares patients of the same fold.";
         var tallied = view.Findings.Groups[0].Totals.Hospitals;
         if (hospitals.InMean < tallied)
         {
@@ -52,12 +52,5 @@ internal sealed class HospitalsAnswer(ReportView view)
         var each = known.Select(figure => $"{view.SiteName(figure.Sites!.Value[0])}: {ReportFormat.ValueWithInterval(figure)}"
             + (figure.Patients == 0 ? "." : $", {ReportFormat.Count(figure.Patients, "patient")}."));
         return new ReportAnswer(Question, headline, [string.Join(' ', each)], VerdictKind.Unknown);
-    }
-
-    /// <summary>Gives the two figures behind the difference from the own models, after a space.</summary>
-    private string DescribeBothSides(double federated, double difference)
-    {
-        var basis = protocol.Task is RegressionTask ? "with each model\u2019s whole error" : "among patients of the same hospital and fold";
-        return $" That is {ReportFormat.Contrast(federated, difference)}, {basis}; larger hospitals weigh more.";
     }
 }

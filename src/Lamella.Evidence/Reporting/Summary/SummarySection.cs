@@ -81,7 +81,8 @@ internal static class SummarySection
     private static XElement BuildLimits(ReportView view)
     {
         var untested = HospitalLimits.WasTestedElsewhere(view) ? null : "No external validation. ";
-        var noise = view.Protocol.IsPrivate ? "Figures and counts have the noise of differential privacy. " : null;
+        var noisy = view.Protocol.IsPrivate ? "Figures" : "External figures";
+        var noise = view.Protocol.Plan.Tariff is null ? null : $"{noisy} and counts have the noise of differential privacy. ";
 
         // The headline is then another figure, which must not pass for that one.
         var withheld = GroupWords.ListHeldOut(view.Protocol).Where(group => view.Findings.Figures.FindAbsence(group.Kind) is not null);

@@ -16,7 +16,8 @@ internal sealed class ModelsByHospital
         var away = view.Figures.Arms.Where(figure => figure is { Arm.Kind: ArmKind.OwnModel, Value: not null })
             .Where(figure => figure.Arm.Site != figure.Scope.Site).ToList();
         var named = away.SelectMany(figure => new[] { figure.Arm.Site, figure.Scope.Site }).ToHashSet();
-        hospitals = [.. view.Protocol.Sites.Where(site => named.Contains(site.Id)).OrderBy(site => site.Role).ThenBy(site => site.Id)];
+        var all = view.Protocol.Sites.Concat(view.Protocol.AddedCohorts.Select(cohort => new SiteSpec(cohort, SiteRole.External)));
+        hospitals = [.. all.Where(site => named.Contains(site.Id)).OrderBy(site => site.Role).ThenBy(site => site.Id)];
 
         var own = away.Select(figure => figure.Arm).Distinct().OrderBy(arm => arm.Site);
         ArmId[] joint = [new(ArmKind.Ensemble), view.MainArm, new(ArmKind.Pooled)];
@@ -42,8 +43,10 @@ internal sealed class ModelsByHospital
             caption += " A figure at a training hospital is a mean over the folds.";
 
         if (!view.IsSimulated)
-            caption += " It has the own models that stewards let leave. An external hospital\u2019s figures have noise.";
-        if (hospitals.Count < view.Hospitals.Length)
+            caption += " It has the own models that stewards let leave.";
+        if (!view.IsSimulated && view.Findings.Groups.Any(group => group.Totals.HidesOutcomes))
+            caption += " An external hospital\u2019s figures have noise.";
+        if (hospitals.Count < view.Hospitals.Length + view.Protocol.AddedCohorts.Length)
             caption += " It shows the largest hospitals that have a result.";
 
         var heads = hospitals.Select(site => $"{view.SiteName(site.Id.Value)} ({DescribeRole(site)})").Prepend("Model");

@@ -19,33 +19,6 @@ internal readonly record struct CalibrationLine(double Intercept, double Slope, 
 internal static class Calibration
 {
     /// <summary>
-    /// Groups patients by probability into groups of nearly equal size: at most <paramref name="groups"/>, and at least five patients each
-    /// if there are enough.
-    /// </summary>
-    public static ImmutableArray<CalibrationGroup> Groups(ReadOnlySpan<float> probabilities, ReadOnlySpan<float> outcome, int groups)
-    {
-        var order = TieGroups.Sort(probabilities, out _);
-        groups = Math.Clamp(order.Length / 5, order.Length == 0 ? 0 : 1, groups);
-        var result = ImmutableArray.CreateBuilder<CalibrationGroup>(groups);
-        for (var g = 0; g < groups; g++)
-        {
-            int from = (int)((long)g * order.Length / groups), to = (int)((long)(g + 1) * order.Length / groups), n = to - from;
-            double predicted = 0, positives = 0;
-            for (var i = from; i < to; i++)
-            {
-                predicted += probabilities[order[i]];
-                positives += outcome[order[i]];
-            }
-
-            var share = positives / n;
-            var interval = Interval.OfShare(share, n);
-            result.Add(new CalibrationGroup(predicted / n, share, Math.Max(0, interval.Low), Math.Min(1, interval.High), n));
-        }
-
-        return result.ToImmutable();
-    }
-
-    /// <summary>
     /// Fits the maximum-likelihood line by Newton's method; null if there is only one class, or if the predictions separate the classes so
     /// well that no line exists.
     /// </summary>

@@ -7,20 +7,15 @@ internal sealed class Metric
     private readonly Func<ScoredPatients, double[]>? slopes;
 
     /// <param name="slopes">Gets the derivative by each patient's weight; a task's first metric has it.</param>
-    internal Metric(string name, bool higherIsBetter, Func<ScoredPatients, Statistic> prepare,
-        Func<ScoredPatients, double[]>? slopes = null)
+    internal Metric(string name, Func<ScoredPatients, Statistic> prepare, Func<ScoredPatients, double[]>? slopes = null)
     {
         Name = name;
-        HigherIsBetter = higherIsBetter;
         this.prepare = prepare;
         this.slopes = slopes;
     }
 
     /// <summary>Gets the name in results, e.g. <c>auc</c>; see <see cref="MetricNames"/>.</summary>
     public string Name { get; }
-
-    /// <summary>Gets whether a larger value means a better model.</summary>
-    public bool HigherIsBetter { get; }
 
     /// <summary>
     /// Prepares the metric for these patients; it is undefined (null) without patients, or if a value is not finite. Where patients

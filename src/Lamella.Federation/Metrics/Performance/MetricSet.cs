@@ -4,29 +4,29 @@ namespace Lamella.Federation;
 internal sealed class MetricSet
 {
     private static readonly MetricSet Binary = new(
-        new(MetricNames.Auc, true, p => RocAuc.Prepare(p.Scores, p.Outcome), p => RocAuc.Slopes(p.Scores, p.Outcome)),
-        new(MetricNames.Accuracy, true, Classification.Accuracy),
-        new(MetricNames.BalancedAccuracy, true, Classification.BalancedAccuracy),
-        new(MetricNames.Sensitivity, true, p => Classification.Recall(p, 1)),
-        new(MetricNames.Specificity, true, p => Classification.Recall(p, 0)),
-        new(MetricNames.Brier, false, ProbabilityScores.Brier),
-        new(MetricNames.LogLoss, false, ProbabilityScores.LogLoss),
-        new(MetricNames.CalibrationError, false, ProbabilityScores.CalibrationError));
+        new(MetricNames.Auc, p => RocAuc.Prepare(p.Scores, p.Outcome), p => RocAuc.Slopes(p.Scores, p.Outcome)),
+        new(MetricNames.Accuracy, Classification.Accuracy),
+        new(MetricNames.BalancedAccuracy, Classification.BalancedAccuracy),
+        new(MetricNames.Sensitivity, p => Classification.Recall(p, 1)),
+        new(MetricNames.Specificity, p => Classification.Recall(p, 0)),
+        new(MetricNames.Brier, ProbabilityScores.Brier),
+        new(MetricNames.LogLoss, ProbabilityScores.LogLoss),
+        new(MetricNames.CalibrationError, ProbabilityScores.CalibrationError));
 
     private static readonly MetricSet Multiclass = new(
-        new(MetricNames.Auc, true, RocAuc.PrepareMacro, RocAuc.MacroSlopes),
-        new(MetricNames.Accuracy, true, Classification.Accuracy),
-        new(MetricNames.BalancedAccuracy, true, Classification.BalancedAccuracy),
-        new(MetricNames.Brier, false, ProbabilityScores.Brier),
-        new(MetricNames.LogLoss, false, ProbabilityScores.LogLoss));
+        new(MetricNames.Auc, RocAuc.PrepareMacro, RocAuc.MacroSlopes),
+        new(MetricNames.Accuracy, Classification.Accuracy),
+        new(MetricNames.BalancedAccuracy, Classification.BalancedAccuracy),
+        new(MetricNames.Brier, ProbabilityScores.Brier),
+        new(MetricNames.LogLoss, ProbabilityScores.LogLoss));
 
     private static readonly MetricSet Survival = new(
-        new Metric(MetricNames.CIndex, true, p => ConcordanceIndex.Prepare(p.Time, p.Outcome, p.Scores),
+        new Metric(MetricNames.CIndex, p => ConcordanceIndex.Prepare(p.Time, p.Outcome, p.Scores),
             p => ConcordanceIndex.Slopes(p.Time, p.Outcome, p.Scores)));
 
     private static readonly MetricSet Regression = new(
-        new(MetricNames.R2, true, RegressionScores.R2, RegressionScores.R2Slopes),
-        new(MetricNames.Mae, false, RegressionScores.MeanAbsoluteError));
+        new(MetricNames.R2, RegressionScores.R2, RegressionScores.R2Slopes),
+        new(MetricNames.Mae, RegressionScores.MeanAbsoluteError));
 
     private MetricSet(params ImmutableArray<Metric> metrics) => Metrics = metrics;
 
@@ -42,7 +42,6 @@ internal sealed class MetricSet
         MulticlassTask => Multiclass,
         SurvivalTask => Survival,
         RegressionTask => Regression,
-        _ => throw new ArgumentException($"No metrics are defined for {task.GetType().Name}.", nameof(task)),
     };
 
     /// <summary>Gets a metric by name; throws <see cref="ArgumentException"/> if the task does not have it.</summary>

@@ -7,11 +7,11 @@ namespace Lamella.Federation;
 internal sealed record ScopeScores(int Patients, string? Withheld, ImmutableArray<ScoredMetric> Metrics)
 {
     /// <summary>
-    /// Gets whether a hospital's figures take its folds together, as the totals do. R² divides by the variance of the outcomes, which can
-    /// be near 0 in a fold of a few patients, so a mean over folds would be far too low.
+    /// Gets whether a hospital's figures take its folds together, as the totals do, so that its predictions reproduce them. Earlier
+    /// releases took the mean over folds, except for R².
     /// </summary>
     internal static bool JoinsFolds(StudyProtocol protocol) =>
-        protocol is { Task: RegressionTask, Split: CrossValidation };
+        protocol.Split is CrossValidation && (protocol.Task is RegressionTask || !protocol.HasOlderTotals);
 
     /// <summary>
     /// Scores patients, with intervals, unless a cell is too small (<see cref="MinimumCell"/>). Draws depend only on seed and scope, so

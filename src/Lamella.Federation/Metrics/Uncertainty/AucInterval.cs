@@ -86,22 +86,6 @@ internal static class AucInterval
         return new Interval(low, high);
     }
 
-    /// <summary>
-    /// Gets the interval of an AUC with noise, from nothing but the sizes of the classes. It is the score interval at a wider level, so
-    /// that <see cref="FitsSigned"/> holds for it too.
-    /// </summary>
-    /// <param name="noise">The standard deviation of the noise.</param>
-    internal static Interval OfNoisy(double auc, double noise, (double M, double N)[] sizes)
-    {
-        // Nearer to 0 or 1, the variance over patients vanishes, and the level would grow without limit.
-        const double MaxAuc = 0.95;
-        var variance = GetHanleyMcNeilVariance(Math.Clamp(auc, 1 - MaxAuc, MaxAuc), sizes);
-
-        // The AUCs of K classes count as independent there, but only K - 1 can be.
-        var classFactor = sizes.Length == 1 ? 1 : sizes.Length / (sizes.Length - 1.0);
-        return Of(auc, variance: 0, sizes, Interval.Z95 * Math.Sqrt(classFactor + (noise * noise / variance)));
-    }
-
     /// <summary>Gets the variance of a mean AUC whose true value is a, over independent classes of m patients against n.</summary>
     private static double GetHanleyMcNeilVariance(double a, (double M, double N)[] sizes)
     {

@@ -6,42 +6,15 @@ namespace Lamella.Federation;
 /// </summary>
 internal static class Influence
 {
-    /// <summary>How often each patient counts; one more or less is then a tiny change of weight.</summary>
-    private const int Weight = 1 << 14;
-
-    /// <summary>Gets the influence of each patient, in their order; null if the metric is undefined.</summary>
-    /// <param name="statistic">The metric, or the difference of two models' metrics, prepared for the patients.</param>
+    /// <summary>Gets each patient's influence on a task's first metric, from its derivatives; null if the metric is undefined.</summary>
     /// <param name="strata">Each patient's outcome group; null if groups have no fixed size, as in survival.</param>
-    public static double[]? Of(Statistic statistic, int patients, IReadOnlyList<int>? strata)
-    {
-        var counts = new int[patients];
-        Array.Fill(counts, Weight);
-        var slopes = new double[patients];
-        for (var i = 0; i < patients; i++)
-        {
-            counts[i] = Weight + 1;
-            var more = statistic(counts);
-            counts[i] = Weight - 1;
-            var less = statistic(counts);
-            counts[i] = Weight;
-            if (more - less is not { } change)
-                return null;
-            slopes[i] = change * Weight / 2;
-        }
-
-        return Scale(slopes, strata);
-    }
-
-    /// <summary>
-    /// Gets the same for a task's first metric from its derivatives, in a time that does not grow with the square of the patients.
-    /// </summary>
     public static double[]? OfPrimary(TaskSpec task, ScoredPatients patients, IReadOnlyList<int>? strata)
     {
         var slopes = MetricSet.For(task).Primary.GetSlopes(patients);
         return slopes is null ? null : Scale(slopes, strata);
     }
 
-    private static double[]? Scale(double[] slopes, IReadOnlyList<int>? strata)
+    public static double[]? Scale(double[] slopes, IReadOnlyList<int>? strata)
     {
         if (strata is null)
             return slopes;

@@ -18,12 +18,8 @@ namespace Lamella.Federation;
 [JsonDerivedType(typeof(TakeClassTokenBlock), "takeClassToken")]
 [JsonDerivedType(typeof(NystromAttentionBlock), "nystromAttention")]
 [JsonDerivedType(typeof(PositionConvolutionBlock), "positionConvolution")]
-internal abstract record Block
+internal closed record Block
 {
-    private protected Block()
-    {
-    }
-
     /// <summary>Gets the prefix of its parameters' names; empty: <c>b{index}</c>.</summary>
     public string Name { get; init; } = "";
 

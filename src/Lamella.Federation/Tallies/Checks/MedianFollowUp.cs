@@ -37,7 +37,7 @@ internal sealed class MedianFollowUp(ScoreBins bins)
         return null;
     }
 
-    private BinScale GetScale(TallyTotals totals) => bins.GetTimeScale(totals, Intervals);
+    private static BinScale GetScale(TallyTotals totals) => ScoreBins.GetTimeScale(totals, Intervals);
 
     private double[] Count(TalliedPatients patients, TallyTotals earlier)
     {

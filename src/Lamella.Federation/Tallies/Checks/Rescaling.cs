@@ -8,7 +8,7 @@ namespace Lamella.Federation;
 internal sealed record Rescaling(double Factor, ImmutableArray<double> Shifts)
 {
     /// <summary>The standard deviation of the normal prior on the logarithm of the factor (docs/results.md).</summary>
-    public const double PriorSpread = 0.5;
+    public const double PriorSpread = 0.25;
 
     private const double MinFactor = 0.25, MaxFactor = 4;
 

@@ -134,7 +134,7 @@ internal sealed class ExactBins
         return Enumerable.Range(1, ranges - 1).Select(edge => (double)edge / ranges);
     }
 
-    private BinScale GetFineTimeScale(TallyTotals totals) => Scores.GetTimeScale(totals, RankScale.Ranges);
+    private static BinScale GetFineTimeScale(TallyTotals totals) => ScoreBins.GetTimeScale(totals, RankScale.Ranges);
 
     private IEnumerable<PairPoint> Rank(ScoredPatients patients, TallyTotals totals, int output)
     {

@@ -5,9 +5,6 @@ namespace Lamella.Bench;
 /// <summary>Totals are exact where all hospitals consent, and only there. Each count that follows from them is true.</summary>
 internal sealed class ExactRule : IShapeRule
 {
-    /// <summary>The largest smallest cell of any shape. A smaller hospital may keep its group's totals noisy.</summary>
-    private const int LargestCell = 10;
-
     /// <summary>Measures the figures of each model once, and the curves of the primary one.</summary>
     public static IEnumerable<ExactError> Measure(StudyTrail trail)
     {
@@ -25,17 +22,11 @@ internal sealed class ExactRule : IShapeRule
 
     public IEnumerable<string> Judge(StudyTrail trail)
     {
-        var consents = trail.Shape.Has(Trait.StartingPolicy) && trail.Shape.Has(Trait.ExactTotals);
         var known = trail.Patients.ToDictionary(patient => patient.Id);
         foreach (var group in trail.ReadAllResults().SelectMany(study => study.ListModels()).SelectMany(ListGroups))
         {
-            var hasSmallHospital = group.Rows.CountBy(row => row.Hospital).Any(hospital => hospital.Value < LargestCell);
-            if (group.IsExact && !consents)
-                yield return $"The totals ({group.Scope}) are exact without consent.";
-            if (!group.IsExact && consents && !hasSmallHospital && group.Results.IsCrossValidated)
-                yield return $"The totals ({group.Scope}) are not exact, although all hospitals consent.";
             if (!group.IsExact)
-                continue;
+                yield return $"The totals ({group.Scope}) are not exact.";
 
             var members = group.Rows.ConvertAll(row => known[row.Id]);
             var wrong = group.Compared.FindFalseCounts().Concat(JudgeTable(group, members)).Concat(JudgeSubgroups(group, known));

@@ -38,7 +38,6 @@ internal enum Trait
     NoCopies, CopiedSlides,
     FixedTable, GrowingTable,
     UsualSize, SmallStudy,
-    ExactTotals, NoisyTotals,
 
     // Truths that tempt a summary to claim too much.
     NoTwist, SlidesHelpInTraining, StrongPredictor, OtherPrevalence,

@@ -96,10 +96,6 @@ internal sealed class ResultFolder(string folder, string simulated, StudyShape s
 
     public bool IsFromTotals(StatedFigure figure) => HasTotals && StatedFigure.Groups.Contains(figure.Group);
 
-    /// <summary>Gets whether a figure is that of one hospital that only tests. A real one signs it with noise.</summary>
-    public bool IsOfExternalHospital(StatedFigure figure) =>
-        Trains.Any(site => !site.Value && figure.Scope == StatedFigure.HospitalPrefix + site.Key);
-
     /// <summary>Gets the scope of a patient's group. A later validation has one group, which is all its patients.</summary>
     public string GetGroup(TestedPatient row)
     {

@@ -20,17 +20,14 @@ internal sealed class FigureRule : IShapeRule
         var isNoisy = results.IsFromTotals(figure);
         var parts = rows.GroupBy(row => figure.Scope == StatedFigure.MeanOfHospitals ? row.Hospital : "").ToList();
 
-        // A figure is a mean over seeds. It takes the folds of a seed together; a hospital's AUC or C-index may be their mean.
+        // A figure is a mean over seeds. It takes the folds of a seed together.
         var overSeeds = parts.Average(part => part.GroupBy(row => row.Seed).Average(seed => results.Measure(seed, isWithin)));
-        var overFolds = parts.Average(part => part.GroupBy(row => (row.Seed, row.Fold)).Average(fold => results.Measure(fold, isWithin)));
         var allowed = isNoisy ? AllowedError.OfNoisyFigure(results.CountInformative(rows), figure.Group) : AllowedError.Rounding;
         if (isNoisy && shape.Has(Trait.Privacy))
             allowed = AllowedError.OfPrivateFigure(results.CountInformative(rows), shape, figure.Group, overSeeds ?? 0);
-        if (shape.Has(Trait.Processes) && results.IsOfExternalHospital(figure))
-            allowed = AllowedError.OfNoisyFigure(results.CountInformative(rows), StatedFigure.External);
         bool Agrees(double? value) => value is not null && Math.Abs(value.Value - figure.Value) <= allowed;
         var isOpenlyUncertain = isNoisy && AdmitsError(figure, overSeeds, results, shape);
-        if (!Agrees(overSeeds) && !isOpenlyUncertain && (isNoisy || shape.Has(Trait.Number) || !Agrees(overFolds)))
+        if (!Agrees(overSeeds) && !isOpenlyUncertain)
             yield return $"is {figure.Value:0.000}, but the predictions give {overSeeds:0.000} (allowed: {allowed:0.000}).";
 
         // Within hospitals, those without two patients to compare may be left out.

@@ -1,4 +1,4 @@
-namespace Lamella.Demo;
+namespace Lamella.Testing;
 
 /// <summary>
 /// Paints a tile of H&amp;E-like tissue. Stroma is eosin with fibres; nuclei are ellipses of haematoxylin. A lesion is a patch of larger,

@@ -1,6 +1,6 @@
 using NetVips;
 
-namespace Lamella.Demo;
+namespace Lamella.Testing;
 
 /// <summary>
 /// Writes painted tiles of a fictional hospital as files with an index (file, patient, x, y, lesion), to test imports of tiles.

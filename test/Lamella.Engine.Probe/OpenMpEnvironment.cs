@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
+using Lamella.Storage;
 
-namespace Lamella.Learning;
+namespace Lamella.Engine.Probe;
 
 /// <summary>
 /// Checks the environment variables that set the thread pool sizes of libgomp and MKL. Both read the environment that the process was
