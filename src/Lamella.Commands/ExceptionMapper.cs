@@ -4,11 +4,8 @@ namespace Lamella.Commands;
 internal static class ExceptionMapper
 {
     /// <summary>Gets the error with code and remedy behind an exception; null for a bug.</summary>
-    public static LamellaException? ToUserError(Exception e) => ToUserError(e, roles: []);
-
-    /// <summary>Gets the error with code and remedy behind an exception; null for a bug.</summary>
     /// <param name="roles">The files and folders that the command was given.</param>
-    internal static LamellaException? ToUserError(Exception e, IReadOnlyList<FileRole> roles) => e switch
+    internal static LamellaException? ToUserError(Exception e, params IReadOnlyList<FileRole> roles) => e switch
     {
         LamellaException fault => fault,
         AggregateException { InnerExceptions.Count: > 0 } several =>

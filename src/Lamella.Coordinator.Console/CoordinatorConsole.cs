@@ -35,10 +35,8 @@ internal static class CoordinatorConsole
     internal static IReadOnlyList<string> Cancellers { get; } = [Researcher, Operator];
 
     /// <summary>Creates <c>coordinator console FOLDER</c>.</summary>
-    public static Command CreateVerb() => CreateVerb(rehearser: null);
-
     /// <param name="rehearser">Null in a program that cannot train.</param>
-    internal static Command CreateVerb(Rehearser? rehearser) => ConsoleProgram.CreateVerb(Kind, port: 7480, builder =>
+    internal static Command CreateVerb(Rehearser? rehearser = null) => ConsoleProgram.CreateVerb(Kind, port: 7480, builder =>
     {
         if (rehearser is not null)
             builder.Services.AddSingleton(rehearser);

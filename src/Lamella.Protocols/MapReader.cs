@@ -3,9 +3,7 @@ namespace Lamella.Protocols;
 /// <summary>Reads a site's map from YAML or JSON, with every fault at once.</summary>
 internal static class MapReader
 {
-    public static MapReading Read(string text) => Read(text, "the map");
-
-    private static MapReading Read(string text, string source)
+    public static MapReading Read(string text, string source = "the map")
     {
         var faults = new FaultList();
         if (DocumentReader.Read(text, source, faults) is not { } root)

@@ -9,7 +9,7 @@ public sealed record SimulationOptions
     /// <summary>Gets the seeds; empty: the protocol's.</summary>
     public IReadOnlyList<ulong> Seeds { get; init; } = [];
 
-    /// <summary>Gets how many trainings run at once, each on its own thread; 1 to 64.</summary>
+    /// <summary>Gets how many trainings run at once, each on its own thread.</summary>
     public int Parallel { get; init; } = 1;
 
     /// <summary>Gets the memory for cached bags, in MiB; other bags are streamed from disk.</summary>

@@ -46,7 +46,6 @@ internal sealed class JobRunner : IDisposable
                 ViewerJob asked => new JobResult(job) { Slides = ViewerFor(asked).Answer(asked.Question, progress, cancellation) },
                 GpuTrialJob trial => GpuTrialJob.Answer.Write(job, TryGpu(trial)),
                 SelfTestJob test => new JobResult(job) { SelfTest = Test(test) },
-                _ => throw new ArgumentException($"Unknown job: {spec.GetType().Name}.", nameof(folder)),
             };
         }
         catch (Exception e) when (FindUserError(e, spec) is { } fault)

@@ -27,19 +27,19 @@ internal sealed class StudySession(JobFolder folder, RunJob spec) : IDisposable
     {
         var run = RunOf(asked.Run);
         void Step(StepProgress step) => progress(new JobProgress(step.Done, step.Steps, step.Loss));
-        if (asked is OwnModelJob own)
-        {
-            run.WriteOwnModel(own, Step, cancellation);
-            return new JobResult(job) { Scores = [] };
-        }
-
         return asked switch
         {
             RoundJob round => new JobResult(job) { Update = run.Round(round, Step, cancellation) },
             ScoreJob score => new JobResult(job) { Scores = run.Score(score, Step, cancellation) },
             RivalsJob rivals => RivalsJob.Answer.Write(job, [.. run.TestRivals(rivals, cancellation)]),
-            _ => throw new ArgumentException($"Unknown job: {asked.GetType().Name}.", nameof(asked)),
+            OwnModelJob own => WriteOwnModel(own),
         };
+
+        JobResult WriteOwnModel(OwnModelJob own)
+        {
+            run.WriteOwnModel(own, Step, cancellation);
+            return new JobResult(job) { Scores = [] };
+        }
     }
 
     public void Dispose()

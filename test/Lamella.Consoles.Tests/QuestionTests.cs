@@ -264,7 +264,7 @@ public sealed class QuestionTests : ConsoleTests
 
         await steward.Page.GotoAsync($"{new Uri(new Uri(steward.Page.Url), $"/studies/{Readable.Hash(chosen.Study)}")}");
         await steward.ClickAsync("Check with the same data");
-        await steward.SeeAsync("The counts in the totals will be exact");
+        await steward.SeeAsync("The counts in the totals are exact");
         await steward.InspectAsync("totals-forecast");
     }
 

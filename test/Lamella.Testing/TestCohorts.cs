@@ -33,9 +33,18 @@ internal sealed class TestCohorts(SiteFolder folder)
 
     /// <summary>The cohort that a study was approved with.</summary>
     /// <param name="approved">The fingerprint in the ledger's approval; null: it names none.</param>
-    public SiteCohort Of(string study, string? approved = null) =>
-        Wait(service.ApprovedAsync(SampleStudy.StateOf(SampleStudy.Of("test", [new SiteId("north")])) with { Study = study }, approved,
-            CancellationToken.None)).Cohort;
+    public SiteCohort Of(string study, string? approved = null)
+    {
+        // The service would otherwise read the cohort with the protocol below, which does not fit it.
+        if (new StudyCohorts(folder).Find(study) is { } binding)
+            Fingerprint(Require(binding.Cohort));
+
+        var site = new SiteId("north");
+        var approval = new StudyApproved(site, 1, default!, study, "research", [], "Steward", "data steward", null, 1, 1000);
+        var state = SampleStudy.StateOf(SampleStudy.Of("test", [site]));
+        state = state with { Study = study, Answers = state.Answers.SetItem(site, approval with { Cohort = approved }) };
+        return Wait(service.RequireApprovedAsync(state, site, CancellationToken.None)).Cohort;
+    }
 
     /// <summary>Records that something was made of a cohort as it is now.</summary>
     public void AddOrigin(RunId run, string what, StudyProtocol protocol, SiteId site, SiteCohort cohort)

@@ -11,7 +11,7 @@ internal sealed class NoTraining(ParameterManifest manifest, int number)
 {
     private const int PieceBytes = 256 << 10;
 
-    private readonly byte[] header = Safetensors.Header(manifest, [UpdateLayout.Delta]);
+    private readonly byte[] header = SafetensorsHeader.Encode(Safetensors.Layout(manifest, [UpdateLayout.Delta]));
 
     // One piece in place of the whole model, so that the memory of many sites in one process stays that of the transport.
     private readonly float[] piece = new float[Math.Min(manifest.TotalCount, PieceBytes / sizeof(float))];

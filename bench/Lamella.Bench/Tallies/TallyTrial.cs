@@ -31,7 +31,7 @@ internal static class TallyTrial
     {
         var totals = Sum(model, hospitals, exact ?? AsPrimary, model.Plan.Groups.Main, site => new Blur(site, site, draw, []));
         var members = hospitals.Select((hospital, i) => new TalliedHospital(new SiteId($"h{i}"), hospital.Scored.Count));
-        return new StudyTally(totals, hospitals.Count, [.. members]).GetFigures(model);
+        return new StudyTally(totals, hospitals.Count, [.. members]).ListFigures(model).First();
     }
 
     /// <summary>Opens the curves and ratios of the group.</summary>

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Runtime.InteropServices;
 
 namespace Lamella.Cli;
 
@@ -50,11 +51,7 @@ internal sealed class HostProcess : IAsyncDisposable
         if (Interlocked.Exchange(ref isEnded, true))
             return;
         if (!process.HasExited && !OperatingSystem.IsWindows())
-        {
-            // A minimal system has kill only in its shell.
-            using var kill = Process.Start("/bin/sh", ["-c", $"kill -TERM {process.Id}"]);
-            await kill.WaitForExitAsync();
-        }
+            process.SafeHandle.Signal(PosixSignal.SIGTERM);
 
         try
         {

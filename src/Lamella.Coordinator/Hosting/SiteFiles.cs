@@ -24,7 +24,7 @@ internal sealed class SiteFiles(Func<FederationState> state, FileBlobStore blobs
     public Task<Stream> OpenAsync(SiteId site, string sha256)
     {
         var mayRead = RunsOf(site).SelectMany(run => PublishedFor(site, run))
-            .Concat(RunsOf(site).SelectMany(run => EarlierModel.FindForRound(state(), run)?.Files ?? []))
+            .Concat(RunsOf(site).SelectMany(run => EarlierModel.FindForRound(state(), run, site)?.Files ?? []))
             .Concat(ScoredBy(site).SelectMany(ToScore))
             .Concat(ScoredBy(site).SelectMany(run => OwnModelRules.ListFiles(state(), run, site, Now)))
             .Contains(sha256);

@@ -94,7 +94,7 @@ internal static class SyntheticConsortium
         var slide = new BuiltSlide(Path.Combine(site.SlideFolder, patient.Slide + ".tif"),
             Path.Combine(site.TruthFolder, patient.Slide + ".geojson"), patient.Id, Positive: true);
 
-        PaintedSlideBuilder.Paint(slide, hospital.WithStainOf(ref stream, options.StainVariation, patient.Response), plan,
+        PaintedSlideBuilder.Paint(slide, hospital.WithStainOf(ref stream, SyntheticOptions.StainVariation, patient.Response), plan,
             new PyramidOptions { MicronsPerPixel = MicronsPerPixel, Levels = LevelsOf(plan.Width) }, MicronsPerPixel, cancellationToken);
     }
 
@@ -103,8 +103,8 @@ internal static class SyntheticConsortium
 
     private static string MarkOf(SyntheticOptions options) =>
         $"Generated slides and patients: no real person, no real tissue.\nversion 5, seed {options.Seed}, {options.PatientsPerSite} "
-            + $"patients a site, slides {options.SlideWidth} px wide, label noise {options.LabelNoise:R}, stain variation "
-            + $"{options.StainVariation:R}{(options.HasFocalPattern ? ", focal pattern" : "")}\n";
+            + $"patients a site, slides {options.SlideWidth} px wide, label noise {SyntheticOptions.LabelNoise:R}, stain variation "
+            + $"{SyntheticOptions.StainVariation:R}{(options.HasFocalPattern ? ", focal pattern" : "")}\n";
 
     private static void Check(SyntheticOptions options)
     {
@@ -112,10 +112,6 @@ internal static class SyntheticConsortium
         ArgumentOutOfRangeException.ThrowIfGreaterThan(options.PatientsPerSite, 10_000);
         ArgumentOutOfRangeException.ThrowIfLessThan(options.SlideWidth, 512);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(options.SlideWidth, 50_000);
-        ArgumentOutOfRangeException.ThrowIfLessThan(options.LabelNoise, 0);
-        ArgumentOutOfRangeException.ThrowIfGreaterThan(options.LabelNoise, 0.5);
-        ArgumentOutOfRangeException.ThrowIfLessThan(options.StainVariation, 0);
-        ArgumentOutOfRangeException.ThrowIfGreaterThan(options.StainVariation, 0.5);
         ArgumentOutOfRangeException.ThrowIfLessThan(options.Threads, 1);
     }
 }

@@ -3,6 +3,12 @@ namespace Lamella.Demo;
 /// <summary>How much data to generate.</summary>
 internal sealed record SyntheticOptions
 {
+    /// <summary>The share of patients whose outcome contradicts their tissue.</summary>
+    public const double LabelNoise = 0.05;
+
+    /// <summary>How much the stain varies between the slides of a hospital, as a relative standard deviation.</summary>
+    public const double StainVariation = 0.12;
+
     /// <summary>Gets the random seed. Default: 1.</summary>
     public ulong Seed { get; init; } = 1;
 
@@ -14,14 +20,6 @@ internal sealed record SyntheticOptions
     /// 1,000.
     /// </summary>
     public int SlideWidth { get; init; } = 1000;
-
-    /// <summary>Gets the share of patients whose outcome contradicts their tissue, 0 to 0.5. Default: 0.05.</summary>
-    public double LabelNoise { get; init; } = 0.05;
-
-    /// <summary>
-    /// Gets how much the stain varies between the slides of a hospital, as a relative standard deviation, 0 to 0.5. Default: 0.12.
-    /// </summary>
-    public double StainVariation { get; init; } = 0.12;
 
     /// <summary>
     /// Gets whether responders differ by a small focus of lymphocytes inside a lesion, and not by the share of lesion. The truth files then

@@ -19,7 +19,7 @@ internal sealed record SyntheticPatient(string Id, double Age, double? Ki67, boo
         var ki67 = Math.Clamp(30 + (5.0 * burden) + (14 * stream.NextGaussian()), 1, 95);
         var known = stream.NextDouble() >= 0.05;
         var node = stream.NextDouble() < Logistic((0.4 * burden) - 0.3);
-        var response = burden < 0 != stream.NextDouble() < options.LabelNoise;
+        var response = burden < 0 != stream.NextDouble() < SyntheticOptions.LabelNoise;
         var id = string.Format(CultureInfo.InvariantCulture, hospital.Table.IdFormat, number + 1);
         var slide = string.Format(CultureInfo.InvariantCulture, hospital.Table.SlideFormat, id);
         if (options.HasFocalPattern)

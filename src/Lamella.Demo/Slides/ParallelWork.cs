@@ -7,14 +7,6 @@ internal static class ParallelWork
 {
     public static void For(int count, int threads, Action<int> work, CancellationToken cancellationToken)
     {
-        cancellationToken.ThrowIfCancellationRequested();
-        if (threads == 1)
-        {
-            for (var i = 0; i < count; i++)
-                work(i);
-            return;
-        }
-
         try
         {
             Parallel.For(0, count, new ParallelOptions { MaxDegreeOfParallelism = threads, CancellationToken = cancellationToken }, work);

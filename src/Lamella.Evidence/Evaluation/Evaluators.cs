@@ -13,10 +13,6 @@ internal static class Evaluators
         return groups;
     }
 
-    /// <summary>Gets the estimates of the main group.</summary>
-    public static GroupEstimates GetFigures(this StudyTally tally, StudyProtocol model) =>
-        Choose(model, model.Plan.Groups.Main, tally, training: null).Estimates;
-
     /// <summary>Gets the estimates of the main group, and then those of each further one.</summary>
     public static IEnumerable<GroupEstimates> ListFigures(this StudyTally tally, StudyProtocol model) =>
         tally.Evaluate(model).Select(group => group.Estimates);

@@ -7,8 +7,6 @@ internal static class RunRows
     {
         public ArmId ArmId => RowNames.ReadArm(run.Arm, run.Strategy);
 
-        public MetricResult? FindMetric(PatientScope scope, string name) => run.FindMetric(RowNames.Of(scope), name);
-
         /// <summary>Lists a metric at each hospital.</summary>
         public IEnumerable<MetricResult> ListAtHospitals(string name) =>
             run.Metrics.Where(result => result.Name == name && result.IsOfHospital);

@@ -112,6 +112,8 @@ internal static class ModelCard
             yield return $"Feature contract (SHA-256): {contract}";
         if (passport.Features is { } features && protocol.Inputs.Bags?.Extraction is null)
             yield return $"Encoder{(features.Declared ? ", as declared" : "")}: {features.EncoderSha256}";
+        if (passport.Rescaling is { } rescaling)
+            yield return $"Rescaled by its cross-validation: the weights multiply the raw output by {rescaling.Factor:0.00}, and shift it";
         if (!passport.IsGiven)
             yield return $"Strategy {passport.Strategy}, seed {passport.Seed}";
         if (!passport.IsSimulated)

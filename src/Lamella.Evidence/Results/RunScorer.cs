@@ -9,19 +9,14 @@ internal static class RunScorer
     /// same resamples.
     /// </summary>
     /// <param name="counted">The sites in the mean; see <see cref="CountedSites"/>.</param>
-    public static ImmutableArray<MetricResult> Evaluate(StudyProtocol protocol, PredictionTable predictions,
-        ImmutableArray<SiteId> counted) => Evaluate(protocol, predictions, counted, ImmutableDictionary<string, DrawSource>.Empty);
-
-    /// <summary>Calculates all metrics, with the draws that sites use for their own intervals.</summary>
-    /// <param name="counted">The sites in the mean; see <see cref="CountedSites"/>.</param>
     /// <param name="draws">The draws of each site's scope.</param>
     public static ImmutableArray<MetricResult> Evaluate(StudyProtocol protocol, PredictionTable predictions,
-        ImmutableArray<SiteId> counted, IReadOnlyDictionary<string, DrawSource> draws)
+        ImmutableArray<SiteId> counted, IReadOnlyDictionary<string, DrawSource>? draws = null)
     {
         var results = ImmutableArray.CreateBuilder<MetricResult>();
         foreach (var scope in Scopes(protocol, predictions.Arm))
         {
-            var seed = draws.GetValueOrDefault(scope)?.GetBootstrapSeed(predictions.Seed) ?? predictions.Seed;
+            var seed = draws?.GetValueOrDefault(scope)?.GetBootstrapSeed(predictions.Seed) ?? predictions.Seed;
             var scores = ScopeScores.Of(protocol, PredictionTable.Score(Rows(protocol, predictions, scope, counted)), seed, scope);
             results.AddRange(
                 scores.Metrics.Select(m => new MetricResult(scope, m.Name, m.Value, m.Low, m.High, scores.Patients, scores.Withheld,

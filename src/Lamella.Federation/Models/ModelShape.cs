@@ -80,12 +80,4 @@ internal sealed record ModelShape
 
         return shape!;
     }
-
-    /// <summary>Validates a head: gets all faults, one sentence each. Arguments as in <see cref="Create"/>.</summary>
-    public static ImmutableArray<string> Check(ModelSpec model, InputSpec inputs, TaskSpec task, int covariates)
-    {
-        var builder = new ManifestBuilder(model, inputs, task, covariates);
-        builder.Build();
-        return [.. builder.Faults];
-    }
 }

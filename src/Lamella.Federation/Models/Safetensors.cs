@@ -28,9 +28,6 @@ internal static class Safetensors
             stream.Write(MemoryMarshal.AsBytes(values.Span));
     }
 
-    /// <summary>Gets the bytes before the data of a file that was written without metadata.</summary>
-    public static byte[] Header(ParameterManifest manifest, IEnumerable<string> parts) => SafetensorsHeader.Encode(Layout(manifest, parts));
-
     /// <summary>Writes one flat array [manifest.TotalCount].</summary>
     public static void Write(Stream stream, ParameterManifest manifest, ReadOnlyMemory<float> weights,
         IReadOnlyDictionary<string, string>? metadata = null) =>

@@ -120,7 +120,7 @@ internal static class SiteRules
                 Members = isTally && !study.Plan.Groups.HeldOut.IsEmpty ? study.ListMasking(RoundKind.Tally) : null,
                 Tally = isTally ? masks.Tally : null,
                 Exact = isTally ? CreateExactOrder(study, run, approval) : null,
-                Earlier = EarlierModel.FindForRound(view, run),
+                Earlier = EarlierModel.FindForRound(view, run, me),
                 View = view,
             },
         };

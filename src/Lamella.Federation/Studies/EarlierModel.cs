@@ -21,10 +21,14 @@ internal static class EarlierModel
         return Describe(earlier.ForModel(name)) == Describe(update.ForModel(name)) ? new StartSpec(run.Model!, run.Aggregates) : null;
     }
 
-    /// <summary>Finds the files that the current round of a run needs; null for none.</summary>
-    public static StartSpec? FindForRound(FederationState state, RunState run)
+    /// <summary>Finds the files that a site needs for the current round of a run; null for none.</summary>
+    public static StartSpec? FindForRound(FederationState state, RunState run, SiteId site)
     {
+        // Nobody has approved a hospital with the guarantee as a recipient of the earlier model.
         var study = state.StudyOf(run.Run);
+        if (study.Plan.HasGuarantee(site))
+            return null;
+
         var compares = run.CurrentRound is { Kind: RoundKind.Tally } && study.Plan[run.Run.Strategy].Tally?.Update is not null;
         return compares ? Find(state, study.Protocol) : null;
     }

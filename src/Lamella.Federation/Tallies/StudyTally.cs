@@ -25,6 +25,10 @@ internal sealed record StudyTally(ImmutableArray<TallyTotal> Totals, int Summed,
     [JsonIgnore]
     public ImmutableDictionary<PatientGroup, TalliedPatients> AtHand { get; init; } = [];
 
+    /// <summary>Gets the figure that the predictions of the external patients give; null unless a simulation has them.</summary>
+    [JsonIgnore]
+    public PredictedFigure? ExternalFigure { get; init; }
+
     /// <summary>Gets the tally of a study whose patients are all on this computer.</summary>
     public static StudyTally OfPatients(StudyProtocol model, ImmutableDictionary<PatientGroup, TalliedPatients> groups)
     {
@@ -73,6 +77,8 @@ internal sealed record StudyTally(ImmutableArray<TallyTotal> Totals, int Summed,
 }
 
 internal sealed record TalliedHospital(SiteId Site, long Patients);
+
+internal sealed record PredictedFigure(int Patients, double Value);
 
 /// <param name="Summed">The number of hospitals that added noise to the group's totals.</param>
 /// <param name="Hospitals">Those that also allowed their patients in them.</param>

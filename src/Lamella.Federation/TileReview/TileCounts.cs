@@ -72,10 +72,6 @@ internal sealed record TileCounts(long Patients, int Readers, double? Kappa, Imm
         return protocol.ChoosesPrimary() || run.Strategy == (protocol.Primary ?? protocol.Strategies[0].Name);
     }
 
-    /// <summary>Gets whether the numbers are possible, and no more than a study asks for.</summary>
-    public bool Fits(StudyProtocol protocol) =>
-        protocol.Reporting.TileCategories is { } asked && Fits(asked, protocol.Reporting.MinimumCell);
-
     /// <summary>Gets the counts with only some of their proposals.</summary>
     internal TileCounts KeepProposals(IEnumerable<string> chosen)
     {

@@ -58,16 +58,6 @@ internal static unsafe class TorchEngine
         torch.set_num_threads(threads);
     }
 
-    /// <summary>Gets the number of threads for operations on the calling thread.</summary>
-    public static int Threads
-    {
-        get
-        {
-            Load();
-            return torch.get_num_threads();
-        }
-    }
-
     internal static LamellaException Unavailable(Exception cause) => new(
         ErrorCodes.EngineUnavailable,
         $"The tensor engine (libtorch) does not load on this machine: {LoaderFault.Describe(cause)}.",

@@ -6,17 +6,11 @@ internal sealed record BagReadOptions
     /// <summary>Gets the contract of files without one (CLAM, TRIDENT, STAMP); null to refuse such files.</summary>
     public FeatureContract? Declared { get; init; }
 
-    /// <summary>Gets the unit of coordinates in files of other programs.</summary>
-    public CoordinateUnit Unit { get; init; } = CoordinateUnit.FromFile;
-
     /// <summary>Gets the um/px of the slide's level 0, for converting micrometres into pixels; null if unknown.</summary>
     public double? LevelZeroMicronsPerPixel { get; init; }
 
     /// <inheritdoc cref="SiteMap.Placed"/>
     internal ImmutableSortedDictionary<string, PlacedSlide>? Placed { get; init; }
-
-    /// <summary>Gets the patient of a file that does not state one; null to use the file's name.</summary>
-    public string? PatientId { get; init; }
 
     /// <summary>Gets the options of a site's map.</summary>
     public static BagReadOptions Of(SiteMap map) => new()

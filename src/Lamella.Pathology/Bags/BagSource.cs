@@ -34,7 +34,7 @@ internal sealed class BagSource : IOpenBag
         var patient = layout is BagLayout.Lamella ? BagAttributes.Text(file, "patient") : "";
         Header = new BagHeader(
             path,
-            options.PatientId ?? (patient.Length > 0 ? patient : Path.GetFileNameWithoutExtension(path)),
+            patient.Length > 0 ? patient : Path.GetFileNameWithoutExtension(path),
             layout,
             count,
             dimension,

@@ -88,14 +88,8 @@ internal sealed class BagStore
         return [.. filesOf[patientId].Select(ReadHeader)];
     }
 
-    /// <summary>
-    /// Reads a patient's files once, so that single tiles can be read later. Returns null for compressed or float64 features, and for
-    /// values or contracts that <see cref="Load"/> rejects.
-    /// </summary>
+    /// <summary>Finds a patient's tiles in her files; null for compressed or float64 features. The first reading validates them.</summary>
     /// <exception cref="LamellaException">The bag is missing or corrupt.</exception>
-    public IndexedBag? TryIndex(string patientId) => TryLocateTiles(patientId) is { } bag && bag.Validate() ? bag : null;
-
-    /// <summary>Does the same, but may leave the validation of values to the first reading, which saves a pass over the files.</summary>
     internal IndexedBag? TryLocateTiles(string patientId)
     {
         Require([patientId]);

@@ -13,17 +13,15 @@ internal static class ForeignCoordinates
     /// <returns>Level-0 pixels per unit; null if unknown.</returns>
     public static double? PixelsPerUnit(BagLayout layout, IH5Object file, BagReadOptions options, Func<double> stride)
     {
-        double? perMicron = options.LevelZeroMicronsPerPixel is > 0 and var mpp ? 1 / mpp : null;
-        return options.Unit switch
-        {
-            CoordinateUnit.LevelZeroPixels => 1,
-            CoordinateUnit.Micrometres => perMicron,
-            CoordinateUnit.Unknown => null,
-            _ when layout is not BagLayout.Stamp => 1,
-            _ when InMicrometres(file) => perMicron,
-            _ when perMicron is not null && stride() is 224 or 256 => StampTileMicrons / stride() * perMicron,
-            _ => null,
-        };
+        if (layout is not BagLayout.Stamp)
+            return 1;
+        if (options.LevelZeroMicronsPerPixel is not (> 0 and var mpp))
+            return null;
+
+        var perMicron = 1 / mpp;
+        if (InMicrometres(file))
+            return perMicron;
+        return stride() is 224 or 256 ? StampTileMicrons / stride() * perMicron : null;
     }
 
     /// <summary>Gets the side of a tile in level-0 pixels; null if the file does not state it, as CLAM's bags do not.</summary>

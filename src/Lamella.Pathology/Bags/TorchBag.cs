@@ -16,7 +16,7 @@ internal sealed class TorchBag : IOpenBag
             throw BagErrors.Unsupported(path, $"has features of type {tensor.Type.Name}; supported: floats.");
         var (count, dimension) = BagShape.Of(path, [.. tensor.Shape.Select(side => (ulong)side)]);
         stated = ForeignContract.ReadBeside(path, dimension);
-        Header = new BagHeader(path, options.PatientId ?? Path.GetFileNameWithoutExtension(path), stated.Layout, count, dimension,
+        Header = new BagHeader(path, Path.GetFileNameWithoutExtension(path), stated.Layout, count, dimension,
             stated.Resolve(path, options), HasCoordinates: false, HasTileLabels: false, SourceSha256: "")
         {
             Encoder = stated.Encoder,

@@ -139,29 +139,6 @@ internal sealed class SlideCatalogue : IDisposable
         transaction.Commit();
     });
 
-    /// <summary>Gets all cohorts, oldest first.</summary>
-    public IReadOnlyList<CohortSnapshot> Cohorts()
-    {
-        var heads = new List<(string Hash, string Name, string Contract, DateTimeOffset Made)>();
-        using (var command = Command("select hash, name, contract, made from cohorts order by made, hash"))
-        using (var reader = command.ExecuteReader())
-        {
-            while (reader.Read())
-                heads.Add((reader.GetString(0), reader.GetString(1), reader.GetString(2), Time(reader.GetString(3))));
-        }
-
-        return [.. heads.Select(head =>
-        {
-            using var command = Command("select slide, patient_pseudonym, bag_sha256 from cohort_slides where hash = $hash order by slide",
-                ("$hash", head.Hash));
-            using var reader = command.ExecuteReader();
-            var slides = new List<CohortSlide>();
-            while (reader.Read())
-                slides.Add(new CohortSlide(reader.GetString(0), reader.GetString(1), reader.GetString(2)));
-            return new CohortSnapshot(head.Name, head.Contract, head.Made, slides);
-        })];
-    }
-
     public void Dispose() => connection.Dispose();
 
     private static SlideRecord Record(SqliteDataReader reader) => new()

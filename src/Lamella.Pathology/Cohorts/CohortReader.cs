@@ -11,14 +11,7 @@ internal static class CohortReader
     /// <summary>Reads the cohort of <paramref name="site"/> for a run.</summary>
     /// <param name="folder">Folder to which the map's paths are relative.</param>
     /// <param name="seed">The run's seed for split, limit and permutation.</param>
-    /// <param name="source">The source of random draws; null for the site's public one.</param>
-    /// <param name="isTrained">Gets whether a finished model that the study tests was trained on a patient; null for none.</param>
     /// <exception cref="LamellaException">The tables or the map are invalid. The message lists all errors.</exception>
-    public static Cohort Read(StudyProtocol protocol, SiteId site, SiteMap map, string folder, ulong seed, DrawSource? source = null,
-        Func<string, bool>? isTrained = null) =>
-        ReadWith(protocol, site, map, folder, seed, source ?? site, new KnownPatients { IsTrained = isTrained });
-
-    /// <inheritdoc cref="Read"/>
     internal static Cohort ReadWith(StudyProtocol protocol, SiteId site, SiteMap map, string folder, ulong seed, DrawSource draws,
         KnownPatients known)
     {

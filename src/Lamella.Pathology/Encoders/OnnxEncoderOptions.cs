@@ -36,9 +36,6 @@ internal sealed record OnnxEncoderOptions
     /// </summary>
     public long MaxMemoryBytes { get; init; } = 2L << 30;
 
-    /// <summary>Gets a value indicating whether the runtime keeps freed memory for the next call, which is faster. Default: true.</summary>
-    public bool MemoryArena { get; init; } = true;
-
     /// <summary>Gets the limits for the file; see <see cref="OnnxGuard"/>.</summary>
     public OnnxLimits Limits { get; init; } = new();
 }

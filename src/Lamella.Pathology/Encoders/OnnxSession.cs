@@ -29,7 +29,7 @@ internal static class OnnxSession
     {
         try
         {
-            return Open(model, options.Threads, options.MemoryArena, options.CudaRuntime, OnnxWeights.FolderOf(path), usesCudnn: true);
+            return Open(model, options.Threads, memoryArena: true, options.CudaRuntime, OnnxWeights.FolderOf(path), usesCudnn: true);
         }
         catch (OnnxRuntimeException fault) when (options.CudaRuntime is { } folder)
         {

@@ -20,12 +20,6 @@ internal sealed class SlideQueue(string store, string name)
     /// <inheritdoc cref="SlideQueueFolder.CountSlides"/>
     public int CountSlides() => files.CountSlides();
 
-    /// <inheritdoc cref="SlideQueueFolder.ListTaken"/>
-    public IReadOnlyList<string> ListTaken(string worker) => files.ListTaken(worker);
-
-    /// <inheritdoc cref="SlideQueueFolder.End"/>
-    public void End(string worker) => files.End(worker);
-
     /// <summary>Lists the tickets, large slides first.</summary>
     internal IReadOnlyList<SlideTicket> List() => files.List();
 

@@ -115,11 +115,6 @@ internal sealed class SlidePatients
     /// <param name="ids">Numbers of patient, case and glass that a DICOM slide has.</param>
     public string? Of(string file, IReadOnlyList<string> ids) => Match(new NamedFile(file, file, ids)).Link?.Patient;
 
-    /// <summary>Creates the error for a table that lists none of the slides, with the column that lists most of them.</summary>
-    /// <param name="slides">Some of the slides, with the numbers that a DICOM slide has.</param>
-    public LamellaException CreateMismatchException(IReadOnlyList<(string File, IReadOnlyList<string> Ids)> slides) =>
-        SlideTableAdvice.CreateMismatchException(this, [.. slides.Select(slide => new NamedFile(slide.File, slide.File, slide.Ids))]);
-
     /// <summary>Gets the same table for the files of a folder, with a certain column of slides or with none.</summary>
     /// <exception cref="LamellaException">That column gives a slide two patients.</exception>
     internal SlidePatients With(string? slideColumn, IReadOnlyList<NamedFile> files) =>

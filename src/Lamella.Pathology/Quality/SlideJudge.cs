@@ -10,10 +10,6 @@ internal static class SlideJudge
     private const string CheckResolution = "Check the slide's resolution first, and correct a wrong one in a table of overrides.";
 
     /// <summary>Gets all findings, in the order resolution, tissue, sharpness, ink and gaps, stain.</summary>
-    public static IReadOnlyList<Finding> Judge(SlideMeasures measures, QualityOptions options) =>
-        Judge(measures, options, "ENCODER", format: "");
-
-    /// <summary>Gets all findings.</summary>
     /// <param name="encoder">The name of the encoder in the commands that remedies give.</param>
     /// <param name="format">The slide's format.</param>
     internal static IReadOnlyList<Finding> Judge(SlideMeasures measures, QualityOptions options, string encoder, string format) =>

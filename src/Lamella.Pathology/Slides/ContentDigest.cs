@@ -14,16 +14,12 @@ internal static class ContentDigest
 {
     private const int Blocks = 64, Block = 1 << 16;
 
-    /// <summary>Calculates the hash in lower-case hex.</summary>
-    /// <exception cref="SlideException">A file is unreadable or unreachable, or its format is not supported.</exception>
-    public static string Of(string path, ShareRetryOptions? retry = null, CancellationToken cancellationToken = default) =>
-        Of(path, isStored: _ => true, retry, cancellationToken);
-
     /// <summary>
     /// Calculates the hash with a DICOM slide's files in the order of their UIDs, because an archive does not keep their names. A slide
     /// that a store has under the hash in the order of their names keeps that one.
     /// </summary>
     /// <param name="isStored">Says whether the store has a slide with a hash.</param>
+    /// <exception cref="SlideException">A file is unreadable or unreachable, or its format is not supported.</exception>
     internal static string Of(string path, Func<string, bool> isStored, ShareRetryOptions? retry, CancellationToken cancellationToken)
     {
         UnsupportedFormats.Refuse(path);

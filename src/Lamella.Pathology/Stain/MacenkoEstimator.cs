@@ -23,15 +23,6 @@ internal sealed class MacenkoEstimator
     private const double Tail = 0.01;
     private readonly PixelSample sample = new(MinDensity);
 
-    /// <summary>The stains of one tile; null when it holds too little of them.</summary>
-    /// <param name="rgb">Pixels, 3 bytes each.</param>
-    public static StainEstimate? Estimate(ReadOnlySpan<byte> rgb)
-    {
-        var estimator = new MacenkoEstimator();
-        estimator.Add(rgb);
-        return estimator.Finish();
-    }
-
     /// <summary>Takes the pixels of one more tile.</summary>
     /// <param name="rgb">Pixels, 3 bytes each.</param>
     public void Add(ReadOnlySpan<byte> rgb) => sample.Add(rgb);

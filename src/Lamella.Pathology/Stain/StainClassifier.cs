@@ -36,15 +36,6 @@ internal sealed class StainClassifier
 
     private readonly PixelSample sample = new(MacenkoEstimator.MinDensity);
 
-    /// <summary>The verdict on one tile; null when it holds too few stained pixels.</summary>
-    /// <param name="rgb">Pixels, 3 bytes each.</param>
-    public static StainVerdict? Classify(ReadOnlySpan<byte> rgb)
-    {
-        var classifier = new StainClassifier();
-        classifier.Add(rgb);
-        return classifier.Finish();
-    }
-
     /// <summary>Takes the pixels of one more tile of the slide. A slide's verdict is surer than a tile's.</summary>
     /// <param name="rgb">Pixels, 3 bytes each.</param>
     public void Add(ReadOnlySpan<byte> rgb) => sample.Add(rgb);

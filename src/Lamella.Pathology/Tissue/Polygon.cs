@@ -28,23 +28,6 @@ internal sealed class Polygon
     /// <summary>Largest y.</summary>
     public double Bottom { get; }
 
-    /// <summary>Whether the point lies inside.</summary>
-    public bool Contains(double x, double y)
-    {
-        var inside = false;
-        foreach (var ring in rings)
-        {
-            for (var i = 0; i < ring.Length; i++)
-            {
-                var (a, b) = (ring[i], ring[(i + 1) % ring.Length]);
-                // Half open, so that a corner on the line counts once.
-                inside ^= a.Y <= y != b.Y <= y && Across(a, b, y) <= x;
-            }
-        }
-
-        return inside;
-    }
-
     /// <summary>Gets whether corners can enclose an area: at least three differ.</summary>
     internal static bool IsRing(IEnumerable<Vertex> corners) => corners.Distinct().Take(3).Count() == 3;
 

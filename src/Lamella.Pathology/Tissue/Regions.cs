@@ -31,11 +31,6 @@ internal sealed class Regions
     /// <summary>Points and lines of the file; they cover nothing and were passed over.</summary>
     public int WithoutArea { get; }
 
-    /// <summary>Classes of the annotations, each once, sorted.</summary>
-    public IReadOnlyList<string> AnnotationClasses =>
-        [.. Items.Where(region => region.Use is RegionUse.Annotation).Select(region => region.ClassName).OfType<string>().Distinct()
-            .Order(StringComparer.Ordinal)];
-
     /// <summary>Gets the points and open lines: their numbers among the shapes of the file, and their classes.</summary>
     internal IReadOnlyList<(int Number, string? ClassName)> Lines { get; init; } = [];
 

@@ -20,13 +20,10 @@ internal static class TissueFinder
     /// 7. Cuts are told apart by the gaps between them.
     /// </summary>
     /// <param name="overview">The whole slide, small: at about 8 um/px, finer for small specimens.</param>
-    /// <param name="options">How.</param>
     /// <param name="regions">Regions that a person drew, on the same pixels; optional.</param>
-    public static TissueMap Find(RgbImage overview, double micronsPerPixel, TissueOptions options, RegionMask? regions = null) =>
-        Find(overview, micronsPerPixel, options, regions, closeUp: null);
-
     /// <param name="closeUp">Reads doubtful places from the slide; null to judge by the overview alone.</param>
-    internal static TissueMap Find(RgbImage overview, double micronsPerPixel, TissueOptions options, RegionMask? regions, CloseUp? closeUp)
+    internal static TissueMap Find(RgbImage overview, double micronsPerPixel, TissueOptions options, RegionMask? regions = null,
+        CloseUp? closeUp = null)
     {
         var (width, height) = (overview.Width, overview.Height);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(Math.Max(width, height), MaxSide);

@@ -47,7 +47,7 @@ internal sealed class ProtectionForecast
 
     public ProtectionChoice Masks =>
         new("The consortium's agreement", DescribeModels(), Costs: "The models lose next to nothing. Every hospital must have recorded "
-            + "the agreement.", DescribeLeak(), Warnings: [])
+            + "the agreement, unless it only tests with differential privacy.", DescribeLeak(), Warnings: [])
         {
             IsChosen = !HasGuarantee,
         };

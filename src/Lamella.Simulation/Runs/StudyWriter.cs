@@ -132,14 +132,30 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
 
     private StudyTally? ReadTally(StudyProtocol protocol, ImmutableArray<PredictionTable> all, Func<ulong, PredictionTable>? readClinical)
     {
-        if (!folder.IsLocal)
-            return JsonFile.Read<StudyTally>(folder.PathOf(ArmTrainer.TallyFile));
-
         var seed = data.Keys.Min();
         var tables = all.Where(table => table.Seed == seed).ToList();
-        var main = tables.First(table => table.ArmId == ArmId.Federated(protocol.Strategies[0].Name));
+        var main = tables.Find(table => table.ArmId == ArmId.Federated(protocol.Strategies[0].Name))!;
+        if (!folder.IsLocal)
+        {
+            var summed = JsonFile.Read<StudyTally>(folder.PathOf(ArmTrainer.TallyFile));
+            return summed is null ? null : summed with { ExternalFigure = MeasureExternal(protocol, main) };
+        }
+
         var own = tables.FindAll(table => protocol.IsPooled && table.ArmId.Kind == ArmKind.OwnModel);
         return LocalStudy.TakeTally(protocol, data[seed], main, readClinical?.Invoke(seed), own);
+    }
+
+    /// <summary>A study of an earlier release keeps its figure. With the sites' own draws, it has that of their federation.</summary>
+    private PredictedFigure? MeasureExternal(StudyProtocol protocol, PredictionTable main)
+    {
+        var external = protocol.Plan.Groups.ListSites(PatientGroup.External);
+        var rows = main.TestRows(ScopeNames.Pooled).Where(row => external.Contains(row.Site)).ToList();
+        if (rows.Count == 0 || protocol.HasRetiredTotals || study.Sites.Values.Any(site => site.Secret is not null))
+            return null;
+
+        // More decimals would give away the number of pairs, and so the numbers of outcomes.
+        var value = MetricSet.For(protocol.Task).Primary.Compute(PredictionTable.Score(rows));
+        return value is null ? null : new PredictedFigure(rows.Count, Math.Round(value.Value, 3));
     }
 
     private bool IsFinished(ArmRecord arm) => arm.Key.Arm != ArmNames.Federated ? CurvePoint.IsFinished(arm.Curve)

@@ -145,10 +145,6 @@ internal sealed class CohortService(SiteFolder folder, IExecutor executor)
     /// <inheritdoc cref="CohortDescriptions.Forget"/>
     internal void ForgetDescriptions() => descriptions.Forget();
 
-    /// <exception cref="LamellaException">The worker cannot run.</exception>
-    public Task<CohortCheck> CheckAsync(StudyProtocol protocol, SiteId site, SiteCohort cohort, CancellationToken cancellation) =>
-        CheckAsync(protocol, site, cohort, trained: null, cancellation);
-
     /// <param name="trained">The patients who trained the model that the study tests, and so are left out.</param>
     /// <exception cref="LamellaException">The worker cannot run.</exception>
     internal async Task<CohortCheck> CheckAsync(StudyProtocol protocol, SiteId site, SiteCohort cohort, TrainedPatients? trained,
@@ -189,11 +185,8 @@ internal sealed class CohortService(SiteFolder folder, IExecutor executor)
 
     /// <summary>Applies a trained model to a cohort.</summary>
     /// <param name="study">The model's study, if this federation had it.</param>
-    /// <exception cref="LamellaException">The model or the data are invalid, or the worker cannot run.</exception>
-    public Task<ModelApplied> ApplyAsync(ExplainRequest request, ModelPassport model, StudyState? study, SiteId site,
-        CancellationToken cancellation) => ApplyAsync(request, model, study, site, [], cancellation);
-
     /// <param name="beside">This federation's studies of the models that are shown beside it.</param>
+    /// <exception cref="LamellaException">The model or the data are invalid, or the worker cannot run.</exception>
     internal Task<ModelApplied> ApplyAsync(ExplainRequest request, ModelPassport model, StudyState? study, SiteId site,
         IEnumerable<StudyState> beside, CancellationToken cancellation)
     {
@@ -268,26 +261,12 @@ internal sealed class CohortService(SiteFolder folder, IExecutor executor)
         descriptions.FindFingerprint(cohort) ?? (await DescribeAsync(cohort, null, null, cancellation)).Fingerprint;
 
     /// <summary>Gets the cohort that a study was approved with, and its unchanged fingerprint.</summary>
-    /// <param name="approved">The fingerprint in the ledger's approval; null when the approval names none.</param>
-    /// <exception cref="LamellaException">The study was never approved here, or the cohort's files have changed
-    /// (<see cref="ErrorCodes.CohortChanged"/>).</exception>
-    public Task<(SiteCohort Cohort, string Fingerprint)> ApprovedAsync(StudyState study, string? approved,
-        CancellationToken cancellation) => RequireApprovedAsync(study, approved, cohort => FingerprintAsync(cohort, cancellation));
-
-    /// <summary>Gets the approved cohort for an order. A worker that must hash its files also describes it for the rounds.</summary>
-    internal Task<(SiteCohort Cohort, string Fingerprint)> RequireApprovedAsync(StudyState study, SiteId site,
+    /// <exception cref="LamellaException">The study was never approved here, or the cohort's files have changed.</exception>
+    internal async Task<(SiteCohort Cohort, string Fingerprint)> RequireApprovedAsync(StudyState study, SiteId site,
         CancellationToken cancellation)
     {
-        var approval = study.Answers.GetValueOrDefault(site) as StudyApproved;
-        return RequireApprovedAsync(study, approval?.Cohort, GetFingerprintAsync);
+        var approved = (study.Answers.GetValueOrDefault(site) as StudyApproved)?.Cohort;
 
-        async Task<string> GetFingerprintAsync(SiteCohort cohort) => descriptions.FindFingerprint(cohort)
-            ?? (await descriptions.GetAsync(cohort, nameKey: null, use: null, UseOf(study, site), cancellation)).Fingerprint;
-    }
-
-    private async Task<(SiteCohort Cohort, string Fingerprint)> RequireApprovedAsync(StudyState study, string? approved,
-        Func<SiteCohort, Task<string>> getFingerprint)
-    {
         // A crash between binding a cohort and signing its approval leaves another cohort than the approved one.
         if (bindings.Find(study.Study) is not { } binding || (approved is not null && approved != binding.Fingerprint))
         {
@@ -297,7 +276,11 @@ internal sealed class CohortService(SiteFolder folder, IExecutor executor)
         }
 
         var cohort = store.Require(binding.Cohort);
-        return await getFingerprint(cohort) == binding.Fingerprint ? (cohort, binding.Fingerprint)
+
+        // A worker that must hash its files also describes the cohort for the rounds.
+        var fingerprint = descriptions.FindFingerprint(cohort)
+            ?? (await descriptions.GetAsync(cohort, nameKey: null, use: null, UseOf(study, site), cancellation)).Fingerprint;
+        return fingerprint == binding.Fingerprint ? (cohort, binding.Fingerprint)
             : throw new LamellaException(
             ErrorCodes.CohortChanged,
                 $"The map, a table or the bags of cohort '{cohort.Name}' have changed since study {study.Protocol.Study} was approved.",

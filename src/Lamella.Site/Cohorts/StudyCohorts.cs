@@ -11,11 +11,8 @@ internal sealed partial class StudyCohorts(SiteFolder folder)
     private static readonly JsonSerializerOptions Json = new() { PropertyNamingPolicy = JsonNamingPolicy.CamelCase };
 
     /// <param name="fingerprint">The cohort's fingerprint at the review.</param>
-    public void Bind(string protocolSha256, string cohort, string fingerprint) =>
-        Bind(protocolSha256, cohort, fingerprint, withdrawn: []);
-
     /// <param name="withdrawn">Those who have withdrawn consent so far; only the first approval records them.</param>
-    internal void Bind(string protocolSha256, string cohort, string fingerprint, ImmutableArray<string> withdrawn)
+    internal void Bind(string protocolSha256, string cohort, string fingerprint, params ImmutableArray<string> withdrawn)
     {
         var binding = new CohortBinding(cohort, fingerprint)
         {

@@ -39,8 +39,6 @@ internal sealed class StudySecrets(SiteFolder folder)
         return secret;
     }
 
-    public DrawSource DrawsOf(string protocolSha256, SiteId site) => new(site.Value, Of(protocolSha256));
-
     /// <summary>Gets the path of a study's secret.</summary>
     /// <param name="studies">The folder of the site's files about studies.</param>
     public static string FileOf(string studies, string protocolSha256) => Path.Combine(studies, protocolSha256 + ".secret");

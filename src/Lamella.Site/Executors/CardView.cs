@@ -40,8 +40,7 @@ internal static class CardView
     {
         if (!job.UsesCuda || !OperatingSystem.IsLinux())
             return;
-        using var shell = Process.Start("/bin/sh", ["-c", LoadModule]);
-        await shell.WaitForExitAsync();
+        await Process.RunAsync(new ProcessStartInfo("/bin/sh", ["-c", LoadModule]));
     }
 
     /// <summary>Counts the NVIDIA cards that this process may use; at least one.</summary>

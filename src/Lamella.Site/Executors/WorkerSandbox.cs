@@ -121,12 +121,10 @@ internal sealed class WorkerSandbox
             var start = new ProcessStartInfo { RedirectStandardError = true, RedirectStandardOutput = true };
             Fill(start, [bwrap, .. furtherLocks], WriteFilter(folder, forCuda: false),
                 [.. System(forCuda: false), "--", .. new WorkerLimits(1 << 30, 0).GetCommandPrefix(), "/bin/true"]);
-            using var process = Process.Start(start)!;
-            var said = process.StandardError.ReadToEnd();
-            process.WaitForExit();
-            return process.ExitCode == 0
+            var ended = Process.RunAndCaptureText(start);
+            return ended.ExitStatus.ExitCode == 0
                 ? new(SandboxObstacle.NotInstalled, bwrap, furtherLocks)
-                : new(SandboxObstacle.Diagnose(said.Split('\n')[0].Trim()));
+                : new(SandboxObstacle.Diagnose(ended.StandardError.Split('\n')[0].Trim()));
         }
         finally
         {

@@ -7,7 +7,7 @@ namespace Lamella.Site;
 /// <summary>Contains how a site connects and where its jobs run; a file in its folder, readable only by its owner.</summary>
 internal sealed record SiteSettings
 {
-    private static readonly JsonSerializerOptions Json = new()
+    internal static readonly JsonSerializerOptions Json = new()
     {
         WriteIndented = true,
         NewLine = "\n",
@@ -49,15 +49,6 @@ internal sealed record SiteSettings
         _ = settings.Cluster?.GetCommands();
         _ = settings.FindCudaRuntime();
         return settings;
-    }
-
-    /// <summary>Saves the settings.</summary>
-    public void Write(string path)
-    {
-        _ = ToProxy();
-        JsonFile.Replace(path, this, Json);
-        if (!OperatingSystem.IsWindows())
-            File.SetUnixFileMode(path, UnixFileMode.UserRead | UnixFileMode.UserWrite);
     }
 
     /// <summary>Sets the proxy and keeps all other settings. Naming the same proxy again keeps its user and password.</summary>

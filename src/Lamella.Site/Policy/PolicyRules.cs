@@ -76,12 +76,6 @@ internal static class PolicyRules
     }
 
     /// <summary>
-    /// Gets the reason why the policy forbids this number of training patients; null for none. Zero is allowed: the site only tests.
-    /// </summary>
-    public static string? OfPatients(SitePolicy policy, StudyProtocol protocol, long patients) =>
-        patients > 0 ? CheckPatients(policy, protocol, patients) : null;
-
-    /// <summary>
     /// Gets the range of training patients that an approval reports: the largest number, or only its order of magnitude if the policy hides
     /// counts.
     /// </summary>

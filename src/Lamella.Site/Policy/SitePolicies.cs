@@ -210,14 +210,11 @@ internal sealed class SitePolicies : IWorkPolicy
     /// <param name="metrics">The allowed metrics.</param>
     /// <param name="minPatients">Number of training patients in the smallest split.</param>
     /// <param name="rebuiltPatients">Number of patients whose row the simulated attack reconstructed; null without updates.</param>
+    /// <param name="risk">What the hospital's audit measured; null for nothing.</param>
     /// <exception cref="LamellaException">The policy forbids it (<see cref="ErrorCodes.PolicyRefused"/>); the message lists all
     /// reasons.</exception>
-    public void Require(StudyState study, string person, string account, ImmutableArray<string> metrics, long minPatients,
-        int? rebuiltPatients) => Require(study, person, account, metrics, minPatients, rebuiltPatients, null);
-
-    /// <param name="risk">What the hospital's audit measured; null for nothing.</param>
     internal void Require(StudyState study, string person, string account, ImmutableArray<string> metrics, long minPatients,
-        int? rebuiltPatients, MembershipRisk? risk)
+        int? rebuiltPatients, MembershipRisk? risk = null)
     {
         var policy = Read();
         var against = PolicyRules.OfStudy(policy, Coordinator, study, Site)

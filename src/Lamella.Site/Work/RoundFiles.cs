@@ -42,12 +42,6 @@ internal sealed record RoundFiles(string Model, string? Control, string? Aggrega
         string? Find(string? sha256) => sha256 is null ? null : getPath(sha256);
     }
 
-    /// <summary>Checks the hashes of files that did not come through the <see cref="Inbox"/>.</summary>
-    internal RoundFiles Require(SiteOrder order) =>
-        InputsOf(order).FirstOrDefault(input => !JobFolder.HasHash(ByName()[input.Name], input.Sha256)) is not { } wrong ? this
-        : throw new LamellaException(ErrorCodes.BlobCorrupt, $"The round's {wrong.Name} does not have the hash {wrong.Sha256}.",
-            "Download the file again.");
-
     private IEnumerable<(string Name, string Path)> All()
     {
         (string Name, string? Path)[] files =

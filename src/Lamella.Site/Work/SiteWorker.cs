@@ -39,22 +39,6 @@ internal sealed class SiteWorker : IDisposable
     /// <summary>Judges how work is isolated; a failure prevents work.</summary>
     public HealthFinding JudgeSandbox() => executor.JudgeSandbox();
 
-    /// <summary>Executes a training order; a repeated order creates the same bytes.</summary>
-    /// <returns>Information about the update; <see cref="FileOf"/> finds its file.</returns>
-    /// <exception cref="LamellaException">A file does not have its hash, or the work failed.</exception>
-    public async Task<UpdateMade> TrainAsync(RoundOrder order, StudyState study, RoundFiles files, Action<JobProgress> progress,
-        CancellationToken cancellation) =>
-        await Pipeline.TrainAsync(order, study, Prepare(order, study, files.Require(order)), progress, cancellation);
-
-    /// <summary>
-    /// Scores a run's final model on the site's own test patients, and the site's local model if the study requires it. The local model is
-    /// trained the first time. External sites score too.
-    /// </summary>
-    /// <param name="files">The final federated model, and the totals of the preparation round.</param>
-    /// <exception cref="LamellaException">Scoring failed.</exception>
-    public Task<ImmutableArray<SiteScore>> ScoreAsync(ScoreOrder order, StudyState study, RoundFiles files,
-        CancellationToken cancellation) => Pipeline.ScoreAsync(order, study, Prepare(order, study, files), cancellation);
-
     /// <summary>Gets the file of an update, or of an encrypted own model; null when it no longer exists.</summary>
     public string? FileOf(RunId run, string sha256) => updates.Find(run, sha256);
 

@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace Lamella.Storage;
 
-/// <summary>Gives a file a second name, which .NET cannot do.</summary>
+/// <summary>Gives a file a second name.</summary>
 internal static class HardLink
 {
     /// <summary>Links a file, or copies it where the system or the disk has no links, or the target is on another disk.</summary>

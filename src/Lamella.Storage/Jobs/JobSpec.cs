@@ -31,7 +31,7 @@ namespace Lamella.Storage;
 [JsonDerivedType(typeof(ViewerJob), "viewer")]
 [JsonDerivedType(typeof(GpuTrialJob), "gpu-trial")]
 [JsonDerivedType(typeof(SelfTestJob), "self-test")]
-internal abstract record JobSpec
+internal closed record JobSpec
 {
     /// <summary>Gets the files that come with the job.</summary>
     public ImmutableArray<JobInput> Inputs { get; init; } = [];
@@ -69,7 +69,7 @@ internal abstract record JobSpec
 }
 
 /// <summary>A job for a run of a study. Its worker lives on for the next one.</summary>
-internal abstract record RunJob : JobSpec
+internal closed record RunJob : JobSpec
 {
     /// <summary>Gets the study as its canonical JSON.</summary>
     public required JsonElement Protocol { get; init; }

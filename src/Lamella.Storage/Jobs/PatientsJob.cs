@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace Lamella.Storage;
 
 /// <summary>A job on a hospital's patients and their slides, whose result is a folder for people. Paths are in full.</summary>
-internal abstract record PatientsJob : JobSpec
+internal closed record PatientsJob : JobSpec
 {
     /// <summary>Gets where the patients are.</summary>
     public required SiteMap Map { get; init; }

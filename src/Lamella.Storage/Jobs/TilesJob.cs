@@ -8,9 +8,6 @@ namespace Lamella.Storage;
 /// </summary>
 internal sealed record TilesJob : PatientsJob
 {
-    /// <summary>Values of <see cref="Patients"/> and <see cref="TilesPerPatient"/> for a small review.</summary>
-    public const int UsualPatients = 30, UsualTiles = 3;
-
     /// <summary>Values that fill a review at a hospital of any size.</summary>
     internal const int DefaultPatients = 60, DefaultTiles = TissueQuestion.Tiles / 4;
 

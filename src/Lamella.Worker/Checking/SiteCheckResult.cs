@@ -21,9 +21,6 @@ internal sealed record SiteCheckResult(SiteSpec Site, Cohort? Cohort, FeatureCon
     /// <summary>Reads a site's map, tables and bags as a study would.</summary>
     /// <param name="file">The protocol's file.</param>
     /// <param name="data">The folder with the sites' data.</param>
-    public static SiteCheckResult Of(string file, StudyProtocol protocol, SiteSpec site, string data) =>
-        Of(file, protocol, site, data, trained: null);
-
     /// <param name="trained">The patients who trained the model that the study tests, and so are left out.</param>
     internal static SiteCheckResult Of(string file, StudyProtocol protocol, SiteSpec site, string data, TrainedPatients? trained)
     {

@@ -27,6 +27,11 @@ internal static class EvaluationDrafter
     {
         if (!Path.Exists(path))
             throw new LamellaException(ErrorCodes.FileMissing, $"'{path}' does not exist.", "Check the path of the model.");
+        // Only the passport knows whose patients have trained its weights.
+        var folder = Path.GetDirectoryName(Path.GetFullPath(path))!;
+        if (Path.GetFileName(path) == StartSpec.ModelName && File.Exists(Path.Combine(folder, PassportFolder.Facts)))
+            path = folder;
+
         if (Directory.Exists(path))
         {
             var passport = PassportFolder.Open(ResultsPassport.Find(path));

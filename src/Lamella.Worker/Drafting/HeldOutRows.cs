@@ -43,6 +43,17 @@ internal sealed partial record HeldOutRows(string Column, ImmutableArray<string>
         return null;
     }
 
+    /// <summary>A criterion is drafted from the training patients, and so would exclude every external one.</summary>
+    /// <exception cref="LamellaException">One of the criteria reads this column.</exception>
+    public void RequireUnfiltered(IEnumerable<string> criteria)
+    {
+        if (criteria.Any(criterion => criterion.StartsWith($"{Column}=", StringComparison.OrdinalIgnoreCase)))
+        {
+            throw new LamellaException(ErrorCodes.UsageWrong, $"--include and --external cannot both read the column '{Column}'.",
+                "Leave it out of --include. If some patients shall take no part, remove their rows from a copy of the table.");
+        }
+    }
+
     /// <param name="patient">The table's column of ids.</param>
     public HashSet<string> ListIds(DraftTable table, string patient)
     {

@@ -52,6 +52,7 @@ internal static class StudyDrafter
 
         if (request.HeldOut is { } heldOut)
         {
+            heldOut.RequireUnfiltered(request.Include);
             var namesHospitals = heldOut.Column.Equals(request.Site, StringComparison.OrdinalIgnoreCase);
             tables = [heldOut.RemoveFrom(tables[0], request.Patients[0], namesHospitals)];
         }

@@ -64,6 +64,10 @@ internal static class FoldModels
     {
         if (protocol.Plan.Methods[0] is PrivateTraining method)
             return Score(method, models, FitPatients.Read(method, patients));
+
+        // In a batch, the last bits of a score depend on the other patients, and hostile weights could magnify them.
+        if (protocol.ExternalPrivacy is not null && patients is [{ Fold: null }, _, ..])
+            return [.. patients.SelectMany(patient => Score(protocol, trainer, models, [patient], cancellation))];
         if (FoldFits.AveragesFolds(protocol))
             return OutputScores.Of(protocol.Task, trainer.Predict(models, patients, cancellation));
         var width = protocol.Task.Outputs;

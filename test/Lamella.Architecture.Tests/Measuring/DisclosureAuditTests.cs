@@ -81,7 +81,7 @@ public sealed class DisclosureAuditTests : FolderTests
         var assuming = own.Tally with { AssumedShares = own.Tally.AssumedShares.Add(PatientGroup.Development, [(0.1, 0.9)]) };
 
         Assert.Equal([own.Outcomes![1]], Invert(own.Overall!));
-        Assert.Equal([9], Invert(assuming.GetFigures(study.Protocol).Overall!));
+        Assert.Equal([9], Invert(assuming.ListFigures(study.Protocol).First().Overall!));
 
         static List<int> Invert(Estimate auc) =>
             InvertedInterval.ListPositives(auc.Value, auc.GetInterval().Low, auc.GetInterval().High, patients: 90);

@@ -75,6 +75,17 @@ public sealed class NumberedPatientTests : ProjectTests
     }
 
     [Fact]
+    public async Task A_criterion_cannot_read_the_column_of_the_external_patients()
+    {
+        WriteStudy(Table);
+
+        var output = await RunAsync(typed: null, "pilot", PathOf("features"), Table, "--out", Pilot, "--outcome", "response", "--site",
+            "hospital", "--external", "hospital=Porto", "--include", "hospital=Graz");
+
+        Assert.Contains("--include and --external cannot both read the column 'hospital'", output);
+    }
+
+    [Fact]
     public async Task An_external_patient_who_also_trained_is_not_tested()
     {
         WriteTable(Table, "patient,hospital,slide,response", All,

@@ -36,7 +36,7 @@ public sealed class PaintedSlideBuilderTests : FolderTests
     public void The_same_options_give_the_same_bytes_whatever_the_threads()
     {
         var first = PaintedSlideBuilder.Build(Options("a") with { Threads = 1 });
-        var second = PaintedSlideBuilder.Build(Options("b") with { Threads = 3 });
+        var second = PaintedSlideBuilder.Build(Options("b") with { Threads = 128 });
         var other = PaintedSlideBuilder.Build(Options("c") with { Seed = 2 });
         foreach (var ((a, b), c) in first.Zip(second).Zip(other))
         {

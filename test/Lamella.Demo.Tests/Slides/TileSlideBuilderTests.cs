@@ -42,7 +42,7 @@ public sealed class TileSlideBuilderTests : FolderTests
     public void The_same_options_give_the_same_bytes()
     {
         var first = TileSlideBuilder.Build(Options("a") with { Threads = 1 });
-        var second = TileSlideBuilder.Build(Options("b") with { Threads = 2 });
+        var second = TileSlideBuilder.Build(Options("b") with { Threads = 128 });
         Assert.Equal(first.Select(slide => File.ReadAllBytes(slide.File)), second.Select(slide => File.ReadAllBytes(slide.File)));
     }
 

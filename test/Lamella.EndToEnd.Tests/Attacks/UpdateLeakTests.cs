@@ -74,7 +74,7 @@ public sealed class UpdateLeakTests : IDisposable
         Assert.All(Leaks("logistic", batch: 16, steps: 2, strategy, optimiser, new byte[DrawSource.SecretBytes]),
             l => Assert.Equal(0, l.Rebuilt));
         var protocol = ProtocolReader.ReadOrThrow(hospitals.Output("leak.yaml"), []);
-        Assert.StartsWith("updates.minimumPatients:", PolicyRules.OfPatients(Starter(), protocol, 17));
+        Assert.StartsWith("updates.minimumPatients:", PolicyObjections.CheckPatients(Starter(), protocol, 17));
     }
 
     [Theory]

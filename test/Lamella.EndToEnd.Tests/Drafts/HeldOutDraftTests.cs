@@ -51,7 +51,7 @@ public sealed class HeldOutDraftTests : TableDraftTests
         Assert.Contains("80 patients: 50 for training and cross-validation, and 30 in the test set", read["h0"]);
         Assert.Contains("the other training hospital can read them too", read["h0"]);
         Assert.Contains("come from one hospital, so all members can read them", read["h2"]);
-        Assert.Contains("Despite their noise, whoever knows its other patients can read a patient's outcome", read["h2"]);
+        Assert.Contains("can then infer their outcomes from these totals", read["h2"]);
         Assert.All(["update", "masked"], word => Assert.DoesNotContain(word, read["h2"]));
         Assert.Equal(await consortium.FetchAsync(), await consortium.SimulateAsync(policy: "starting"));
 

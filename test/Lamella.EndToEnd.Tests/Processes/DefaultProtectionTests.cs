@@ -121,7 +121,8 @@ public sealed class DefaultProtectionTests : FolderTests
             "east");
         Assert.Contains("Your approval lets west receive the models", await consortium.ReadAndApproveAsync("north", "small", "Dr Steward"));
         await consortium.ReadAndApproveAsync("south", "small", "Dr Steward");
-        await consortium.ReadAndApproveAsync("west", "small", "Dr Steward");
+        var ofTester = await consortium.ReadAndApproveAsync("west", "small", "Dr Steward");
+        Assert.DoesNotContain("There is no differential privacy", ofTester);
         await consortium.FetchAsync();
         AssertShowsNoise("fetched");
 

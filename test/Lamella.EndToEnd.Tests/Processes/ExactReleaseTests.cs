@@ -15,7 +15,7 @@ public sealed class ExactReleaseTests : DraftTests
         await using var running = new DeployedConsortium(study.File, Folder) { Hospitals = All, Processes = [] };
         consortium = running;
         await consortium.ProposeAsync();
-        Assert.Contains("will be exact", await ApproveAsync("small", All));
+        Assert.Contains("totals are exact", await ApproveAsync("small", All));
         Assert.Null((await FinishAsync("small")).Objection);
 
         await ProposeAsync("fewer", "sites=[{id: h0}, {id: h1}, {id: h2}, {id: h3}]", "quorum.sites=4");
@@ -39,7 +39,7 @@ public sealed class ExactReleaseTests : DraftTests
         await ProposeAsync("unsigned");
         await consortium.HearOfStudyAsync("h0", "unsigned");
         string[] check = ["site", "check", consortium.PlaceOf("h0"), "unsigned", "--cohort", "all"];
-        Assert.Contains("will be exact", await DeployedConsortium.DoAsync(check));
+        Assert.Contains("totals are exact", await DeployedConsortium.DoAsync(check));
         var rows = File.ReadAllLines(PathOf("patients.csv"));
         rows[1] = string.Join(',', rows[1].Split(',').Select((cell, column) => column == 2 ? "" : cell));
         File.WriteAllLines(PathOf("patients.csv"), rows);

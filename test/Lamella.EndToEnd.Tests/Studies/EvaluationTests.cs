@@ -32,11 +32,10 @@ public class EvaluationTests
         Assert.Equal(["site:north", "site:west"], tested.Keys);
         Assert.All(tested, site => Assert.Equal(Aucs(consortium.PathOf("fetched"))[site.Key].Patients, site.Value.Patients));
 
-        // A hospital that only tests signs its figure with noise. A simulation has the predictions.
+        // Under the agreement, a hospital that only tests signs the figure that its predictions give.
         await DeployedConsortium.DoAsync("simulate", file, "--data", hospitals.Data, "--out", consortium.PathOf("simulated"));
         var simulated = Aucs(consortium.PathOf("simulated"))["site:west"];
-        Assert.Equal(simulated.Auc, tested["site:west"].Auc, tolerance: 0.08);
-        Assert.NotEqual(simulated, tested["site:west"]);
+        Assert.Equal(simulated, tested["site:west"]);
         var west = Path.Combine(hospitals.Data, "west");
         await DeployedConsortium.DoAsync("predict", passport, "--map", Path.Combine(west, "map.yaml"), "--out", consortium.PathOf("all"),
             LamellaCommand.Unconfined);

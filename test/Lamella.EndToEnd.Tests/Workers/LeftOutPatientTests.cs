@@ -52,7 +52,7 @@ public class LeftOutPatientTests
     private static string TrainingPatient(WorkerSite site, SiteCohort cohort) =>
         CohortReader.Read(
             site.Study.Protocol, site.Site, cohort.ToMap(), "/", site.Run.Seed,
-            new StudySecrets(new SiteFolder(site.Home)).DrawsOf(site.Run.ProtocolSha256, site.Site)).Train[5].Id;
+            new DrawSource(site.Site.Value, new StudySecrets(new SiteFolder(site.Home)).Of(site.Run.ProtocolSha256))).Train[5].Id;
 
     private static SiteWorker WorkOf(WorkerSite site, string home, IExecutor executor) =>
         new(new SiteFolder(home), site.Site, executor, new TestCohorts(new SiteFolder(home)).Service, TimeProvider.System);

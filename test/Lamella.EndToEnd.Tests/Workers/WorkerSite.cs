@@ -107,7 +107,7 @@ internal sealed class WorkerSite : ExecutorMedium
         masks.KeepOnly([]);
         var keys = ImmutableSortedDictionary<SiteId, string>.Empty.Add(Site, masks.CreateKey(Run.ProtocolSha256, 1));
         var state = SampleStudy.StateOf(study.Protocol) with { Attempt = new AttemptState(1, keys, 0, "") { Keys = keys } };
-        return work.TrainAsync(order ?? Order, state, new RoundFiles(published ?? model, null, null), _ => { }, default);
+        return work.TrainAsync(order ?? Order, state, new RoundFiles(published ?? model, null, null));
     }
 
     /// <summary>The cluster that runs its jobs; null: this process starts workers.</summary>

@@ -35,7 +35,8 @@ public class ComparisonsTests
         // The runs have an own model only at home.
         foreach (var figure in figures.Where(arm => arm.Arm.Site is null || arm.Arm.Site == arm.Scope.Site))
         {
-            var values = runs.Where(run => run.ArmId == figure.Arm).Select(run => run.FindMetric(figure.Scope, "auc")!.Value!.Value);
+            var values = runs.Where(run => run.ArmId == figure.Arm)
+                .Select(run => run.FindMetric(RowNames.Of(figure.Scope), "auc")!.Value!.Value);
             Assert.Equal(values.Average(), figure.Value!.Value, 12);
         }
     }

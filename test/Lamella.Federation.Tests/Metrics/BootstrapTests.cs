@@ -40,7 +40,7 @@ public class BootstrapTests
         var stream = new RandomStream(1, "", "test", 0);
         var values = Enumerable.Range(0, 400).Select(_ => (float)stream.NextGaussian()).ToArray();
         var patients = new ScoredPatients(new float[400], values);
-        var mae = MetricSet.For(new RegressionTask("y"))[MetricNames.Mae];
+        var mae = MetricSet.For(new RegressionTask("y")).Metrics.Single(metric => metric.Name == MetricNames.Mae);
         var interval = Bootstrap.Percentile95(
             Bootstrap.Replicates(mae.Prepare(patients), new BootstrapDraws(1, "pooled", new int[400], 2000)))!.Value;
         // |x| of a standard normal has deviation sqrt(1 - 2/pi).

@@ -27,20 +27,20 @@ public class MetricSetTests
     {
         // .5 counts as positive: right for patient 2; patients 3 and 5 are wrong.
         var patients = new ScoredPatients([1, 1, 1, 0, 0], [0.8f, 0.5f, 0.4f, 0.1f, 0.7f]);
-        Assert.Equal(expected, MetricSet.For(Binary).Compute(name, patients)!.Value, 6);
+        Assert.Equal(expected, Compute(MetricSet.For(Binary), name, patients)!.Value, 6);
     }
 
     [Fact]
     public void Log_loss_is_minus_the_mean_log_of_what_happened() =>
         Assert.Equal(-(Math.Log(0.8) + Math.Log(0.9)) / 2,
-            MetricSet.For(Binary).Compute(MetricNames.LogLoss, new ScoredPatients([1, 0], [0.8f, 0.1f]))!.Value, 6);
+            Compute(MetricSet.For(Binary), MetricNames.LogLoss, new ScoredPatients([1, 0], [0.8f, 0.1f]))!.Value, 6);
 
     [Fact]
     public void Calibration_error_weighs_the_gap_of_each_bin()
     {
         // Bin .2: two patients, one positive, gap .3 each; bin .9: one patient, gap .1.
         var patients = new ScoredPatients([1, 0, 1], [0.25f, 0.25f, 0.95f]);
-        Assert.Equal(((2 * 0.25) + 0.05) / 3, MetricSet.For(Binary).Compute(MetricNames.CalibrationError, patients)!.Value, 6);
+        Assert.Equal(((2 * 0.25) + 0.05) / 3, Compute(MetricSet.For(Binary), MetricNames.CalibrationError, patients)!.Value, 6);
     }
 
     [Fact]
@@ -48,19 +48,19 @@ public class MetricSetTests
     {
         var patients = new ScoredPatients([0, 1, 2, 2], [0.6f, 0.3f, 0.1f, 0.2f, 0.5f, 0.3f, 0.5f, 0.2f, 0.3f, 0.1f, 0.1f, 0.8f], 3);
         var metrics = MetricSet.For(Three);
-        Assert.Equal(0.75, metrics.Compute(MetricNames.Accuracy, patients));
-        Assert.Equal(2.5 / 3, metrics.Compute(MetricNames.BalancedAccuracy, patients)!.Value, 12);
+        Assert.Equal(0.75, Compute(metrics, MetricNames.Accuracy, patients));
+        Assert.Equal(2.5 / 3, Compute(metrics, MetricNames.BalancedAccuracy, patients)!.Value, 12);
         // Class a: .6 above .2 .5 .1; class b: .5 above .3 .2 .1; class c: .3 and .8 against .1 and .3, one tie.
-        Assert.Equal((1 + 1 + 0.875) / 3, metrics.Compute(MetricNames.Auc, patients)!.Value, 12);
+        Assert.Equal((1 + 1 + 0.875) / 3, Compute(metrics, MetricNames.Auc, patients)!.Value, 12);
     }
 
     [Fact]
     public void Multiclass_without_patients_of_a_class_is_undefined()
     {
         var patients = new ScoredPatients([0, 1], [0.6f, 0.3f, 0.1f, 0.2f, 0.5f, 0.3f], 3);
-        Assert.Null(MetricSet.For(Three).Compute(MetricNames.Auc, patients));
-        Assert.Null(MetricSet.For(Three).Compute(MetricNames.BalancedAccuracy, patients));
-        Assert.Equal(1, MetricSet.For(Three).Compute(MetricNames.Accuracy, patients));
+        Assert.Null(Compute(MetricSet.For(Three), MetricNames.Auc, patients));
+        Assert.Null(Compute(MetricSet.For(Three), MetricNames.BalancedAccuracy, patients));
+        Assert.Equal(1, Compute(MetricSet.For(Three), MetricNames.Accuracy, patients));
     }
 
     [Fact]
@@ -68,9 +68,9 @@ public class MetricSetTests
     {
         var patients = new ScoredPatients([1, 2, 3], [1, 3, 3]);
         var metrics = MetricSet.For(new RegressionTask("y"));
-        Assert.Equal(1.0 / 3, metrics.Compute(MetricNames.Mae, patients)!.Value, 12);
-        Assert.Equal(0.5, metrics.Compute(MetricNames.R2, patients)!.Value, 12);
-        Assert.Null(metrics.Compute(MetricNames.R2, new ScoredPatients([2, 2], [1, 3])));
+        Assert.Equal(1.0 / 3, Compute(metrics, MetricNames.Mae, patients)!.Value, 12);
+        Assert.Equal(0.5, Compute(metrics, MetricNames.R2, patients)!.Value, 12);
+        Assert.Null(Compute(metrics, MetricNames.R2, new ScoredPatients([2, 2], [1, 3])));
     }
 
     [Fact]
@@ -120,4 +120,7 @@ public class MetricSetTests
         float[] outcome = [.. Enumerable.Repeat(1f, positive), .. Enumerable.Repeat(0f, negative)];
         Assert.Equal(withheld, MinimumCell.GetSuppressionReason(Binary, new ScoredPatients(outcome, outcome), minimum) is not null);
     }
+
+    private static double? Compute(MetricSet set, string name, ScoredPatients patients) =>
+        set.Metrics.Single(metric => metric.Name == name).Compute(patients);
 }

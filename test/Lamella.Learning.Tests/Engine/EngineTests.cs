@@ -8,7 +8,7 @@ public sealed class EngineTests
     public void Threads_are_those_asked_for()
     {
         TorchEngine.UseThreads(1);
-        Assert.Equal(1, TorchEngine.Threads);
+        Assert.Equal(1, torch.get_num_threads());
         Assert.Equal(1, torch.get_num_interop_threads());
     }
 

@@ -68,7 +68,6 @@ public sealed class ForeignBagTests : FolderTests
         BagExamples.WriteForeign(PathOf("s.h5"), "feats", [2, 3], BagExamples.Values(6), new long[] { 224, 448, 448, 448 });
         Assert.Null(Read("s.h5").Coordinates);
         Assert.Equal([512, 1024, 1024, 1024], Read("s.h5", new BagReadOptions { LevelZeroMicronsPerPixel = 0.5 }).Coordinates!);
-        Assert.Equal([224, 448, 448, 448], Read("s.h5", new BagReadOptions { Unit = CoordinateUnit.LevelZeroPixels }).Coordinates!);
     }
 
     [Fact]
@@ -141,11 +140,11 @@ public sealed class ForeignBagTests : FolderTests
     public void A_real_stamp_file_is_read()
     {
         var path = SharedData.Require("mil", "TCGA-AD-6964_stamp_features.h5");
-        var declared = new BagReadOptions { Declared = BagExamples.Contract(512), PatientId = "TCGA-AD-6964" };
+        var declared = new BagReadOptions { Declared = BagExamples.Contract(512) };
         var bag = BagFile.Read(path, declared);
-        Assert.Equal((777, 512, "TCGA-AD-6964"), (bag.Count, bag.Dimension, bag.PatientId));
+        Assert.Equal((777, 512, "TCGA-AD-6964_stamp_features"), (bag.Count, bag.Dimension, bag.PatientId));
         Assert.Null(bag.Coordinates);
-        var placed = BagFile.Read(path, declared with { Unit = CoordinateUnit.LevelZeroPixels });
+        var placed = BagFile.Read(path, declared with { LevelZeroMicronsPerPixel = 1 });
         Assert.Equal([10240, 21504], placed.Coordinates![..2]);
         Assert.Equal(BagLayout.Stamp, BagFile.ReadHeader(path, declared).Layout);
     }

@@ -180,14 +180,6 @@ public sealed class OnnxEncoderTests : FolderTests
         }
     }
 
-    [Fact]
-    public void Without_the_arena_the_features_are_the_same()
-    {
-        using var kept = new OnnxEncoder(OnnxExamples.ChannelMeans(), "m", Options());
-        using var given = new OnnxEncoder(OnnxExamples.ChannelMeans(), "m", Options() with { MemoryArena = false });
-        Assert.Equal(ReferenceCheck.Features(kept), ReferenceCheck.Features(given));
-    }
-
     private static OnnxEncoderOptions Options() => new() { TileSize = 96, MicronsPerPixel = .5 };
 
     private static double[] Numbers(JsonDocument reference, string name) =>

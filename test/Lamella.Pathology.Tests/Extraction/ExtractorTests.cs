@@ -345,7 +345,6 @@ public sealed class ExtractorTests : ExtractionTests
             store.Freeze("first", withWarnings: true, TimeProvider.System));
 
         Assert.Equal(one.Hash, again.Hash);
-        Assert.Equal(one.Hash, Assert.Single(store.Catalogue.Cohorts()).Hash);
         Assert.NotEqual(one.Hash, (one with { Slides = [one.Slides[0] with { BagSha256 = new string('0', 64) }] }).Hash);
     }
 

@@ -83,7 +83,7 @@ public sealed class SharedExtractionTests : ExtractionTests
         using var member = new QueueMember(new SlideQueue(Store, Queue), "one", TimeProvider.System);
 
         Assert.Equal("large.tif", member.TakeAll(default).First().File);
-        Assert.Equal(["large.tif"], new SlideQueue(Store, Queue).ListTaken("one"));
+        Assert.Equal(["large.tif"], new SlideQueueFolder(Store, Queue).ListTaken("one"));
         Assert.Equal(["small.tif"], member.TakeAll(default).Select(taken => taken.File));
     }
 
@@ -115,7 +115,7 @@ public sealed class SharedExtractionTests : ExtractionTests
         }
         catch (DeathException)
         {
-            new SlideQueue(Store, Queue).End(worker);
+            new SlideQueueFolder(Store, Queue).End(worker);
             return false;
         }
     }

@@ -1,3 +1,4 @@
+using Lamella.Protocols;
 using static Lamella.Site.Tests.EgressStudy;
 
 namespace Lamella.Site.Tests;
@@ -245,8 +246,8 @@ public sealed class PolicyMatrixTests : FolderTests
     {
         var wide = Protocol with { Training = Protocol.Training with { Batch = 1_000_000, Accumulate = 10_000, RoundSteps = 1 } };
         Assert.Empty(PolicyRules.OfStudy(Wide, Hub, Study(wide)));
-        Assert.Null(PolicyRules.OfPatients(Wide, wide, 20));
-        Assert.StartsWith("updates.minimumPatients:", PolicyRules.OfPatients(Wide with { MinPatients = 21 }, wide, 20));
+        Assert.Null(PolicyObjections.CheckPatients(Wide, wide, 20));
+        Assert.StartsWith("updates.minimumPatients:", PolicyObjections.CheckPatients(Wide with { MinPatients = 21 }, wide, 20));
         Assert.StartsWith("updates.minimumPatients:",
             PolicyRules.OfUpdate(Wide with { MinPatients = 21 }, Study(wide), 1, new UpdateMade(Blob, Length, 20, 0, 1, null, null, 0, 0)));
     }

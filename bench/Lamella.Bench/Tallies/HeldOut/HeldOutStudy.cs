@@ -91,11 +91,12 @@ internal sealed class HeldOutStudy
     {
         var outcomes = own.ConvertAll(patient => Candidates[patient.Candidate]);
         float[]? times = Protocol.Task is SurvivalTask ? [.. outcomes.Select(one => one.Time)] : null;
+        var columns = CovariateLayout.Columns(Protocol).Length;
         var scores = own.SelectMany(patient => Score(Distort(patient.Clinical + patient.OfSlides)));
         return new TalliedPatients(new ScoredPatients([.. outcomes.Select(one => one.Outcome)], [.. scores], Protocol.Task.Outputs, times))
         {
             OfSlides = [.. own.SelectMany(patient => Score(Distort(patient.OfSlides)))],
-            Covariates = own.ConvertAll(_ => new float[CovariateLayout.Columns(Protocol).Length]),
+            Covariates = own.ConvertAll(_ => new float[columns]),
             Analysed = own.ConvertAll(patient => patient.Values.ToImmutableArray()),
             Rows = [.. own.Zip(outcomes, (patient, one) => patient.Values.Append(one.Outcome).ToArray())],
         };

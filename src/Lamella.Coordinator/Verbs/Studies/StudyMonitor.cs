@@ -14,10 +14,6 @@ internal static partial class StudyMonitor
     /// <summary>Shows a study until its runs have ended and are scored.</summary>
     /// <returns>The study's final state.</returns>
     /// <exception cref="LamellaException">The coordinator does not answer the first request, or the study does not exist.</exception>
-    public static Task<StudyView> FollowAsync(LocalClient client, string study, CancellationToken cancellation) =>
-        FollowAsync(client, study, Console.Out, cancellation);
-
-    /// <summary>Shows a study on a writer, which need not be the terminal.</summary>
     internal static Task<StudyView> FollowAsync(LocalClient client, string study, TextWriter output, CancellationToken cancellation)
     {
         var views = ViewsAsync(client, study, cancellation);

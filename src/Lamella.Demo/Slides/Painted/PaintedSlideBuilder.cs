@@ -55,11 +55,8 @@ internal static class PaintedSlideBuilder
             faults.Add($"hospital '{options.Hospital}' does not exist (available: {string.Join(", ", Hospitals)})");
         SlideBatch.Require(faults, "the number of slides", options.Slides, 1, 10_000);
         SlideBatch.Require(faults, "the share of positive slides", options.PositiveShare, 0, 1);
-        SlideBatch.Require(faults, "the share of lesion", options.LesionShare, 0.0001, 0.9);
-        SlideBatch.Require(faults, "the share of tissue", options.TissueShare, 0.01, 0.6);
         SlideBatch.Require(faults, "the width in pixels", options.Width, 256, 200_000);
         SlideBatch.Require(faults, "um/px", options.MicronsPerPixel, 0.1, 4);
-        SlideBatch.Require(faults, "the number of threads", options.Threads, 1, 64);
         SlideBatch.Check(faults, options.Pyramid);
         return hospital!;
     }

@@ -19,11 +19,11 @@ internal sealed record PaintedSlideOptions
     /// <summary>Gets the share of slides with a lesion, 0 to 1. Default: 0.5.</summary>
     public double PositiveShare { get; init; } = 0.5;
 
-    /// <summary>Gets the share of lesion in the tissue of positive slides, above 0 to 0.9. Default: 0.25.</summary>
-    public double LesionShare { get; init; } = 0.25;
+    /// <summary>Gets the share of lesion in the tissue of positive slides.</summary>
+    public double LesionShare { get; } = 0.25;
 
-    /// <summary>Gets the approximate share of tissue on the slide, 0.01 to 0.6. Default: 0.45.</summary>
-    public double TissueShare { get; init; } = 0.45;
+    /// <summary>Gets the approximate share of tissue on the slide.</summary>
+    public double TissueShare { get; } = 0.45;
 
     /// <summary>Gets the width of a slide in pixels, 256 to 200,000; the height is 80 % of it. Default: 3,200.</summary>
     public int Width { get; init; } = 3200;

@@ -44,8 +44,6 @@ internal sealed record PyramidOptions
             faults.Add($"the JPEG quality is {Quality} (allowed: 1 to 100)");
         if (MicronsPerPixel is { } mpp && !(mpp is >= 0.003 and <= 1e6))
             faults.Add("the resolution is out of range (allowed: 0.003 to 1,000,000 um/px)");
-        if (Threads is < 1 or > 64)
-            faults.Add($"the number of threads is {Threads} (allowed: 1 to 64)");
         if (faults.Count > 0)
             throw new LamellaException(ErrorCodes.UsageWrong, "Invalid options for the slide: "
                 + $"{string.Join("; ", faults)}.", "Correct these options.");

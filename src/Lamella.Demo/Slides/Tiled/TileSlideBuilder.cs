@@ -76,11 +76,7 @@ internal static class TileSlideBuilder
         SlideBatch.Require(faults, "the number of the first slide", options.First, 1, 1_000_000);
         SlideBatch.Require(faults, "the share of positive slides", options.PositiveShare, 0, 1);
         SlideBatch.Require(faults, "the width in tiles", options.WidthInTiles, 6, 500);
-        SlideBatch.Require(faults, "the share of tissue", options.TissueShare, 0.05, 0.6);
-        SlideBatch.Require(faults, "the minimum number of lesion tiles", options.LesionTiles.Least, 1, 10_000);
-        SlideBatch.Require(faults, "the maximum number of lesion tiles", options.LesionTiles.Most, options.LesionTiles.Least, 10_000);
         SlideBatch.Require(faults, "the shift of the stain", options.StainShift, 0, 0.5);
-        SlideBatch.Require(faults, "the number of threads", options.Threads, 1, 64);
         SlideBatch.Check(faults, options.Pyramid);
     }
 }

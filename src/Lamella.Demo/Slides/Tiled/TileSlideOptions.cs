@@ -39,8 +39,8 @@ internal sealed record TileSlideOptions
     /// <summary>Gets the width of a slide in tiles, 6 to 500; the height is 80 % of it. Default: 24.</summary>
     public int WidthInTiles { get; init; } = 24;
 
-    /// <summary>Gets the approximate share of tissue on the slide, 0.05 to 0.6. Default: 0.45.</summary>
-    public double TissueShare { get; init; } = 0.45;
+    /// <summary>Gets the approximate share of tissue on the slide.</summary>
+    public double TissueShare { get; } = 0.45;
 
     /// <summary>Gets the approximate range of lesion tiles on a positive slide. Default: 6 to 30.</summary>
     public (int Least, int Most) LesionTiles { get; init; } = (6, 30);

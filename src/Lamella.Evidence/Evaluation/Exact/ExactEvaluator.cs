@@ -13,7 +13,13 @@ internal sealed class ExactEvaluator : IEvaluator
         model = group.Model;
         exact = group.Plan.Exact!;
         group = Count(group with { PrefersSigned = true });
-        Estimates = group.HasOnlySize ? group : Estimate(group with { Totals = group.Totals with { Division = Divide(group, fixedCuts) } });
+        if (!group.HasOnlySize)
+            group = Estimate(group with { Totals = group.Totals with { Division = Divide(group, fixedCuts) } });
+
+        // The totals of a few dozen patients can miss the figure of their predictions by 0.01.
+        if (group is { Group: PatientGroup.External, Overall: { } summed, Tally.ExternalFigure: { } own } && own.Patients == group.Patients)
+            group = group with { Overall = summed with { Value = own.Value, NoiseVariance = 0 } };
+        Estimates = group;
     }
 
     public GroupEstimates Estimates { get; }

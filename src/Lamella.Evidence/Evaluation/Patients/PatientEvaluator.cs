@@ -69,7 +69,8 @@ internal sealed class PatientEvaluator : IEvaluator
             return null;
 
         const string Undetermined = "the term separates the outcomes, or one of the two does not vary";
-        var effects = new EffectsReader(Estimates, Fit).Read(smallestCell > 1 ? $"few patients, or {Undetermined}" : Undetermined);
+        const string Protected = "it would describe few patients, directly or by subtraction";
+        var effects = new EffectsReader(Estimates, Fit).Read(smallestCell > 1 ? $"{Protected}, or {Undetermined}" : Undetermined);
         if (smallestCell > 1)
         {
             var cleared = new PooledEffects(Estimates.Patients, smallestCell);

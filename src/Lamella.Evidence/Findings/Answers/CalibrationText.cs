@@ -46,7 +46,8 @@ internal sealed class CalibrationText(StudyProtocol protocol, PredictionCurves c
         compared.Time is { } time ? $"within {TimeUnit.Of(protocol).Describe(time)}" : "during follow-up";
 
     public static string DescribeRescaling(Rescaling rescaling) =>
-        $"The released model is rescaled by the factor {rescaling.Factor:0.00}, and only held-out patients can test the result.";
+        $"The released model is rescaled: its raw output is multiplied by {rescaling.Factor:0.00}, and shifted. These patients cannot "
+        + "test the result.";
 
     /// <summary>Gives the comparisons and the slope as sentences.</summary>
     /// <param name="rescaling">That which followed from these patients; null for none.</param>

@@ -40,6 +40,8 @@ internal static class SitesSection
             legend += " A training hospital\u2019s figure is its mean over the folds, and can differ from that of all its predictions.";
         if (view.Protocol.Split is CrossValidation { TestSet: true } && view.Protocol.Plan.Methods[0].TestsTrainingPatients)
             legend += " Hospitals that trained are shown with their cross-validated patients.";
+        if (view.IsSimulated && view.Hospitals.Any(site => view.Protocol.Plan.HasGuarantee(site.Id)))
+            legend += " These figures are exact. Outside a simulation, a hospital with differential privacy has none.";
         if (hospitals.Exists(hospital => hospital.Rows.Any(row => row.Estimate is null)))
             legend += $" Withheld: an outcome group has fewer than {view.Protocol.Reporting.MinimumCell} test patients.";
 

@@ -64,6 +64,8 @@ internal static class HospitalTable
             caption += " In a cross-validation every patient of a training hospital trains and is tested.";
         if (protocol is { Split: not CrossValidation and { IsSameForAllSeeds: false }, Seeds.Length: > 1 })
             caption += $" Splits differ by seed; counts are those of seed {protocol.Seeds[0]}.";
+        if (protocol.Sites.Any(site => protocol.Plan.HasGuarantee(site.Id)))
+            caption += " These counts are exact. Outside a simulation, a hospital with differential privacy does not give them.";
         if (protocol.Reporting.MinimumCell > 1)
             caption += $" Withheld: a group has fewer than {protocol.Reporting.MinimumCell} patients, or would give such a group away.";
         return caption;

@@ -57,7 +57,11 @@ internal sealed class ModelsByHospital
     private XElement BuildCell(ArmId model, SiteSpec site)
     {
         if (Find(model, site) is not { Value: not null } figure)
-            return view.IsExact ? El("td", ReportFormat.Dash) : El("td", Class("withheld"), "withheld");
+        {
+            var isUntested = view.IsExact || (model.Kind == ArmKind.Ensemble && view.Protocol.AddedCohorts.Contains(site.Id));
+            return isUntested ? El("td", ReportFormat.Dash) : El("td", Class("withheld"), "withheld");
+        }
+
 
         var range = figure.Low is null ? null : El("span", Class("sub"), ReportFormat.Range(figure.Low, figure.High));
         return El("td", ReportFormat.Value(figure.Value), " ", range);

@@ -43,12 +43,4 @@ internal sealed class MetricSet
         SurvivalTask => Survival,
         RegressionTask => Regression,
     };
-
-    /// <summary>Gets a metric by name; throws <see cref="ArgumentException"/> if the task does not have it.</summary>
-    public Metric this[string name] =>
-        Metrics.FirstOrDefault(m => m.Name == name)
-            ?? throw new ArgumentException($"'{name}' is not one of {string.Join(", ", Metrics.Select(m => m.Name))}.", nameof(name));
-
-    /// <summary>Computes one metric over these patients; null if undefined.</summary>
-    public double? Compute(string name, ScoredPatients patients) => this[name].Compute(patients);
 }

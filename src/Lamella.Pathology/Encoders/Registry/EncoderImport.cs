@@ -26,21 +26,10 @@ internal static class EncoderImport
     public static IReadOnlyList<string> ChooseFiles(IReadOnlyList<string> names) => PublishedFiles.Choose(names) is [_, ..] weights
         ? [.. names.Intersect([PublishedFiles.ConfigName, PublishedFiles.PreprocessorName]), .. weights] : [];
 
-    /// <summary>Checks an encoder, runs it, and writes its files as the registry keeps them.</summary>
+    /// <summary>Checks an encoder, runs it, and writes its files into an empty folder, as the registry keeps them.</summary>
     /// <param name="path">An ONNX file, published weights, or their folder.</param>
-    /// <param name="folder">An empty folder.</param>
-    /// <param name="scaling">How to scale pixels for the encoder; null: as the model needs it, for an unknown ONNX file unchanged.</param>
-    /// <param name="like">The published model that the file is; null: not compared.</param>
     /// <returns>The encoder, without name and licence.</returns>
     /// <exception cref="LamellaException">The file is refused.</exception>
-    public static RegisteredEncoder Run(string path, string folder, InputScaling? scaling, KnownEncoder? like) =>
-        Run(path, folder, new EncoderChoices(scaling, like));
-
-    /// <summary>Imports an encoder as the other overload does, with all choices.</summary>
-    /// <exception cref="LamellaException">The file is refused.</exception>
-    public static RegisteredEncoder Run(string path, string folder, EncoderChoices choices) => Build(path, folder, choices, _ => { });
-
-    /// <summary>Imports an encoder, and reports how many tensors are converted.</summary>
     internal static RegisteredEncoder Build(string path, string folder, EncoderChoices choices, Action<JobProgress> progress)
     {
         var (scaling, like) = choices;

@@ -26,17 +26,11 @@ internal sealed class EncoderRegistry
     /// <param name="path">An ONNX file, published weights, or their folder.</param>
     /// <param name="licence">The licence in one line of 1 to 1,000 characters: a name, a link, or an agreement.</param>
     /// <param name="name">Name on this machine, 1 to 64 letters, digits, '.', '-', '_'; null for that of the model or the file.</param>
-    /// <param name="scaling">How to scale pixels for the encoder; null: as the known model needs it, else unchanged.</param>
-    /// <param name="like">The published model that the file is; null: not compared.</param>
+    /// <param name="import">Runs <see cref="EncoderImport"/> into the given folder. Its answer and its files are not trusted.</param>
     /// <exception cref="LamellaException">
     /// The file is refused, licence or name are invalid, another encoder has the name, or the encoder is registered with another licence,
     /// name or scaling.
     /// </exception>
-    public EncoderAddition Add(string path, string licence, string? name = null, InputScaling? scaling = null, KnownEncoder? like = null) =>
-        Add(path, licence, name, imported => EncoderImport.Run(path, imported, scaling, like));
-
-    /// <summary>Adds an encoder as the other overload does, but lets the caller run <see cref="EncoderImport"/>, as in a sandbox.</summary>
-    /// <param name="import">Fills the given folder. Its answer and its files are not trusted.</param>
     public EncoderAddition Add(string path, string licence, string? name, Func<string, RegisteredEncoder> import)
     {
         var words = LicenceOf(licence);

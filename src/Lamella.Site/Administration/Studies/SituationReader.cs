@@ -44,7 +44,8 @@ internal sealed class SituationReader(FederationState view, StudyState study, Si
     private ProtectionForecast? ForecastProtections()
     {
         var isDraft = !protocol.IsEvaluation && protocol.Updates is null && !study.IsRetired;
-        if (!isDraft || !GuaranteeSettings.Suits(protocol))
+        var hasOwnProtection = protocol.ExternalPrivacy is not null && protocol.Plan.HasGuarantee(site);
+        if (!isDraft || hasOwnProtection || !GuaranteeSettings.Suits(protocol))
             return null;
         if (view.Questions.Values.Where(HasCounted).MaxBy(asked => asked.Time) is { } question)
             return ProtectionForecast.Of(new Feasibility(question, ListLeftOut(question)), protocol);

@@ -66,27 +66,23 @@ internal sealed class Scheduler(ClusterSettings settings, TimeProvider time)
     private static async Task<(int ExitCode, string Output, string Error)> RunAsync(string command, string name,
         CancellationToken cancellation)
     {
-        using var process = new Process
+        var start = new ProcessStartInfo("/bin/sh", ["-c", command.Replace("{name}", name)])
         {
-            StartInfo = new ProcessStartInfo("/bin/sh", ["-c", command.Replace("{name}", name)])
-            {
-                RedirectStandardOutput = true,
-                RedirectStandardError = true,
-            },
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
         };
 
         // A site that runs in a job itself would pass on what that job was given. Where the cluster is, it has to know.
-        foreach (var variable in process.StartInfo.Environment.Keys.Where(IsOfScheduler).ToList())
-            process.StartInfo.Environment.Remove(variable);
-        process.Start();
+        foreach (var variable in start.Environment.Keys.Where(IsOfScheduler).ToList())
+            start.Environment.Remove(variable);
+        using var process = Process.Start(start)!;
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         limit.CancelAfter(Patience);
         try
         {
-            var error = process.StandardError.ReadToEndAsync(limit.Token);
-            var output = await process.StandardOutput.ReadToEndAsync(limit.Token);
+            var (output, error) = await process.ReadAllTextAsync(limit.Token);
             await process.WaitForExitAsync(limit.Token);
-            return (process.ExitCode, LastLine(output), LastLine(await error));
+            return (process.ExitCode, LastLine(output), LastLine(error));
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
