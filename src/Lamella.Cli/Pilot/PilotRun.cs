@@ -168,12 +168,11 @@ internal sealed class PilotRun
         var earlier = new EarlierResults(folder);
         earlier.Prepare(study, terminal);
 
-
         // Results that only get a new report keep what was known when they were trained.
         var finished = folder.Project.ListRun();
         var seen = finished.Exists(other => other.Results == folder.Results)
             ? SimulatedReports.Recall(folder.Results, data).Seen
-            : SeenResults.Find(study.Protocol, finished.Select(other => other.Protocol));
+            : FindSeen(study.Protocol, finished, data);
         var options = new SimulationOptions
         {
             Output = folder.Results,
@@ -190,6 +189,20 @@ internal sealed class PilotRun
         return new PilotStudy(folder);
 
         static string Relative(string path) => Path.GetRelativePath(Environment.CurrentDirectory, path);
+    }
+
+    /// <summary>An edited study has changed what it had changed before, and what the edit touches. Later studies are no edits.</summary>
+    private SeenResults FindSeen(StudyProtocol protocol, List<ProjectStudy> finished, string data)
+    {
+        var seen = SeenResults.Find(protocol, finished.Select(other => other.Protocol));
+        var own = finished.FindAll(other => other.Folder.FullName == folder.FullName);
+        own.RemoveAll(other => SeenResults.Find(protocol, [other.Protocol]).Count == 0);
+        if (own.Count == 0)
+            return seen;
+
+        var before = own.SelectMany(other => SimulatedReports.Recall(other.Results, data).Seen?.Changed ?? []);
+        var edited = SeenResults.Find(protocol, own.Select(other => other.Protocol)).Changed;
+        return seen with { Changed = [.. before.Union(edited).Order()] };
     }
 
     /// <summary>Lets each report of the project state how many studies it has tried.</summary>

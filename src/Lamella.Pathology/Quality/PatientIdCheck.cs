@@ -35,7 +35,8 @@ internal static partial class PatientIdCheck
 
     private static bool Agrees(SlideRecord slide) => KeyOf(slide.Patient) == KeyOf(slide.Description!.PatientId);
 
-    private static string KeyOf(string id) => PunctuationOrLeadingZeros().Replace(id, "").ToUpperInvariant();
+    /// <summary>Gets what all spellings of an id have in common.</summary>
+    public static string KeyOf(string id) => PunctuationOrLeadingZeros().Replace(id, "").ToUpperInvariant();
 
     [GeneratedRegex(@"[\W_]|(?<![0-9])0+(?=[0-9])")]
     private static partial Regex PunctuationOrLeadingZeros();

@@ -36,17 +36,18 @@ internal sealed class GivenModel
 
     public StudyProtocol Protocol { get; }
 
-    /// <summary>Gets what decides how the sums are computed: the code, and the order in which the processor adds.</summary>
-    public static string Program { get; } = string.Join('/',
-        new[] { typeof(PrivateFit), typeof(PublicDictionary), typeof(CohortReader), typeof(FitPatients), typeof(GivenModel) }
-            .Select(type => $"{type.Module.ModuleVersionId:N}").Append($"{System.Numerics.Vector<float>.Count}"));
-
     /// <summary>Gets how the features were made.</summary>
     public FeatureContract? Features { get; private set; }
 
-    /// <summary>Lists the ids of the patients who would train.</summary>
-    public static List<string> ListPatients(Study study) =>
-        [.. ReadHospitals(study).SelectMany(hospital => hospital.Cohort.Train).Select(patient => patient.Id)];
+    /// <summary>Gets the signatures of the slides of each patient who would train, by her id.</summary>
+    public static Dictionary<string, string[]> ListSlides(Study study)
+    {
+        var cohorts = ReadHospitals(study).ConvertAll(hospital => hospital.Cohort);
+        var slides = cohorts.SelectMany(cohort => cohort.UsedSlides);
+        var signatures = slides.ToLookup(slide => slide.Patient, slide => slide.ReadSignature().Hash);
+        var ids = cohorts.SelectMany(cohort => cohort.Train).Select(patient => patient.Id).Distinct();
+        return ids.ToDictionary(id => id, id => signatures[id].OfType<string>().ToArray());
+    }
 
     /// <summary>Trains the model that leaves, and gets its weights.</summary>
     public float[] Train(CancellationToken cancellation)

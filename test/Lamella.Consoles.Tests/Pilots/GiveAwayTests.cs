@@ -63,6 +63,54 @@ public sealed class GiveAwayTests : ProjectTests
     }
 
     [Fact]
+    public async Task Neither_a_title_nor_other_ids_bring_a_second_model()
+    {
+        WriteTable(Table, "patient,age,response", All, DescribePatient);
+        WriteBags("features", All);
+        await RunPilotAsync("features", "--outcome", "response", "--predictors", "age");
+        await GiveAsync(Pilot);
+        var weights = Path.Combine(Given, "model.safetensors");
+        var first = File.ReadAllBytes(weights);
+        var record = Path.Combine(Pilot, "give-away.json");
+        var booked = File.ReadAllText(record);
+
+        var protocol = Path.Combine(Pilot, "study.yaml");
+        File.WriteAllText(protocol, Regex.Replace(File.ReadAllText(protocol), "(?m)^title:.*", "title: Another title"));
+        await RunPilotAsync("features");
+        Directory.Delete(Given, recursive: true);
+        Assert.Equal(0, (await GiveAsync(Pilot)).Exit);
+        Assert.Equal(first, File.ReadAllBytes(weights));
+
+        // The same slides, under ids that have nothing in common with the first ones.
+        foreach (var (patient, file) in Directory.GetFiles(PathOf("features")).Order(StringComparer.Ordinal).Index())
+            File.Move(file, PathOf("features", $"Z{Patients - patient:000}{Path.GetExtension(file)}"));
+        WriteTable(Table, "patient,age,response", All,
+            patient => DescribePatient(patient).Replace(IdOf(patient), $"Z{Patients - patient:000}"));
+        await RunPilotAsync("features");
+        Assert.Contains("replace the model in the folder give-away", (await GiveAsync(Pilot)).Errors);
+        Assert.Equal(first, File.ReadAllBytes(weights));
+        Assert.Equal(booked, File.ReadAllText(record));
+
+        File.WriteAllText(record, """{"models":null}""");
+        Assert.Contains("is damaged", (await GiveAsync(Pilot)).Errors);
+    }
+
+    [Fact]
+    public void A_patient_is_followed_through_spellings_ids_and_slides()
+    {
+        static GivenEntry Book(string id, params string[] slides) => new("study", Epsilon: 4, [id]) { Slides = { [id] = slides } };
+        double FindLeft(params GivenEntry[] earlier) => new GivenRecord([.. earlier]).FindLeft(Book("b-7", "new").ListNames());
+
+        var ofOne = FindLeft(Book("b-7"));
+
+        Assert.Equal(10, FindLeft(Book("b-8", "old")));
+        Assert.InRange(ofOne, 8, 9);
+        Assert.Equal(ofOne, FindLeft(Book("B007")));
+        Assert.Equal(ofOne, FindLeft(Book("a-1", "new")));
+        Assert.Equal(FindLeft(Book("b-7"), Book("b-7")), FindLeft(Book("a-1", "old"), Book("b-7", "old")));
+    }
+
+    [Fact]
     public async Task An_outsider_validates_a_survival_model_and_cannot_use_another_coding()
     {
         const string Header = "patient,smoker,months,death";

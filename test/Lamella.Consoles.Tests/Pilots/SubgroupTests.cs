@@ -7,6 +7,19 @@ public sealed class SubgroupTests : ProjectTests
     private static readonly List<int> All = [.. Enumerable.Range(0, 120)];
 
     [Fact]
+    public async Task A_later_study_is_no_change_of_the_first()
+    {
+        WriteStudy(unknown: 0);
+        WriteBags("others", All, encoder: 2);
+        await RunPilotAsync("features", "--outcome", "response", "--predictors", "age");
+        await RunPilotAsync("others", "--predictors", "histotype");
+
+        await RunPilotAsync("features", "--subgroup", "histotype");
+
+        Assert.Contains("already had 2 results on this outcome. After a result had been seen, the subgroups changed.", ReadReport(Pilot));
+    }
+
+    [Fact]
     public async Task Named_subgroups_need_no_training_and_stay_until_they_are_cleared()
     {
         WriteStudy(unknown: 0);

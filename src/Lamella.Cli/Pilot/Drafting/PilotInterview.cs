@@ -114,7 +114,7 @@ internal sealed class PilotInterview(PatientSheets sheets, StudyEntry entry, Pil
         if (found is null || DraftGuess.Spellings(found).Count - external < 2 || !DraftGuess.HasFewPatients(found))
             return "";
 
-        terminal.Say($"Column '{found.Name}' names several hospitals, so they are simulated as a consortium. To pool them: --site {None}");
+        terminal.Say($"Column '{found.Name}' names several hospitals, so the report compares them. To treat them as one: --site {None}");
         return found.Name;
     }
 

@@ -9,7 +9,7 @@ internal static class GiveVerb
         var epsilon = new Option<double?>("--epsilon")
         {
             Description = $"The guarantee; smaller is safer, and leaves more of the project's budget of {GivenRecord.Budget}. "
-                + $"Default: that of the study's last such model, or else {PrivacySpec.UsualEpsilon} as far as that is left.",
+                + $"Default: that of the study's last such model, or else {PrivacySpec.UsualEpsilon}.",
         };
         var give = new Command("give", "Train a pilot's model again with differential privacy, so that outsiders may have it.")
         {
@@ -35,9 +35,9 @@ internal static class GiveVerb
 
         var giving = new GiveAway(new PilotStudy(folder));
         if (giving.Find() is null)
-            Console.WriteLine("Training with differential privacy, and measuring what that costs ...");
+            Console.WriteLine("Preparing a model with differential privacy, and measuring what that costs ...");
 
-        foreach (var sentence in giving.Describe(giving.Train(epsilon, cancellation)))
+        foreach (var sentence in giving.Describe(giving.Give(epsilon, cancellation)))
             Console.WriteLine(sentence);
 
         Console.WriteLine($"The folder to give away: {giving.Folder}");

@@ -212,14 +212,17 @@ internal sealed class PilotHomePage(PilotStudy pilot, Func<PilotFolder, string> 
         }
 
         if (giving.HasOutdatedModel())
-            card.Add(El("p", Class("notice"), "The folder give-away has a model of earlier results, with the patients of that time."));
+            card.Add(El("p", Class("notice"), "The folder give-away has a model of earlier results. A new one replaces it."));
 
+        var epsilon = giving.ProposeEpsilon();
+        var button = El("button", $"Train a model to give away, with epsilon {epsilon:0.#}");
         card.Add(
             El("p", "For people outside your project, Lamella trains a model with differential privacy on your patients. It measures what "
-                + $"the noise costs, and shows that here. All such models share epsilon {GivenRecord.Budget} for each patient. This "
-                + $"one takes {PrivacySpec.UsualEpsilon}, or what is left."),
-            PageForms.Form("give-away", "Training, which can take some minutes", El("button", "Train a model to give away")),
-            El("p", Class("soft"), "This command does the same, and takes a smaller ", El("code", "--epsilon"), ":"),
+                + $"the noise costs, and shows that here. All such models share epsilon {GivenRecord.Budget} for each patient."),
+            epsilon < GiveAway.MinEpsilon
+                ? El("p", "Earlier models have spent that, so only a study of other patients can have one.")
+                : PageForms.Form("give-away", "Training, which can take some minutes", button),
+            El("p", Class("soft"), "The command also takes a smaller ", El("code", "--epsilon"), ":"),
             Command(giving.Command));
         return card;
     }

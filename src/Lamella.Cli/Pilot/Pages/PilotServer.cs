@@ -86,7 +86,7 @@ internal static class PilotServer
     {
         using var reservation = await served.ReserveAsync();
         var giving = new GiveAway(served.FindStudy(call));
-        await Task.Run(() => giving.Train(epsilon: null, served.Stop));
+        await Task.Run(() => giving.Give(Math.Max(GiveAway.MinEpsilon, giving.ProposeEpsilon()), served.Stop));
         return Results.Json(call.GetHome());
     }
 
