@@ -38,7 +38,7 @@ public sealed class DatabaseAwayTests : FolderTests, IEventStore, IJobRunner, IS
         Assert.Equal(ErrorCodes.StorageUnavailable, recovered.Code);
         Assert.Equal([(A, 0L), (A, 1L), (A, 2L)], sent);
         coordinator.Enrol(B, "key");
-        Assert.True(LedgerAudit.Run(store.Read(0)).IsValid);
+        Assert.Null(LedgerAudit.Run(store.Read(0)).Flaw);
     }
 
     [Fact]

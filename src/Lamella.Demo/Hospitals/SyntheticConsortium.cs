@@ -24,7 +24,6 @@ internal static class SyntheticConsortium
     public static IReadOnlyList<SyntheticSite> Write(string folder, SyntheticOptions options, IProgress<double>? progress = null,
         CancellationToken cancellationToken = default)
     {
-        Check(options);
         var mark = MarkOf(options);
         var markFile = Path.Combine(folder, Mark);
         var sites = HospitalProfile.All
@@ -105,13 +104,4 @@ internal static class SyntheticConsortium
         $"Generated slides and patients: no real person, no real tissue.\nversion 5, seed {options.Seed}, {options.PatientsPerSite} "
             + $"patients a site, slides {options.SlideWidth} px wide, label noise {SyntheticOptions.LabelNoise:R}, stain variation "
             + $"{SyntheticOptions.StainVariation:R}{(options.HasFocalPattern ? ", focal pattern" : "")}\n";
-
-    private static void Check(SyntheticOptions options)
-    {
-        ArgumentOutOfRangeException.ThrowIfLessThan(options.PatientsPerSite, 2);
-        ArgumentOutOfRangeException.ThrowIfGreaterThan(options.PatientsPerSite, 10_000);
-        ArgumentOutOfRangeException.ThrowIfLessThan(options.SlideWidth, 512);
-        ArgumentOutOfRangeException.ThrowIfGreaterThan(options.SlideWidth, 50_000);
-        ArgumentOutOfRangeException.ThrowIfLessThan(options.Threads, 1);
-    }
 }

@@ -12,13 +12,10 @@ internal sealed record SyntheticOptions
     /// <summary>Gets the random seed. Default: 1.</summary>
     public ulong Seed { get; init; } = 1;
 
-    /// <summary>Gets the patients per hospital, one slide each, 2 to 10,000. Default: 100.</summary>
+    /// <summary>Gets the patients per hospital, one slide each. Default: 100.</summary>
     public int PatientsPerSite { get; init; } = 100;
 
-    /// <summary>
-    /// Gets the mean width of a slide in pixels, 512 to 50,000. Slides vary by up to 15 %; their height is 80 % of the width. Default:
-    /// 1,000.
-    /// </summary>
+    /// <summary>Gets the mean width of a slide in pixels. Slides vary by up to 15 %; their height is 80 % of the width.</summary>
     public int SlideWidth { get; init; } = 1000;
 
     /// <summary>

@@ -13,7 +13,4 @@ internal sealed record LedgerAuditResult(
 {
     /// <summary>Gets the number of valid entries.</summary>
     public long Entries => Head.Index + 1;
-
-    /// <summary>Gets whether every entry is valid.</summary>
-    public bool IsValid => Flaw is null;
 }

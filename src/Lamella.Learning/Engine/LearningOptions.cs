@@ -13,9 +13,6 @@ internal sealed record LearningOptions
     /// </summary>
     public int CacheMegabytes { get; init; } = 1024;
 
-    /// <summary>Gets the number of bags to read ahead, at least 1.</summary>
-    public int ReadAhead { get; init; } = 3;
-
     /// <summary>Gets the card that heads run on; null: that of the process (<see cref="TorchEngine.UseCard"/>), if any.</summary>
     internal Device? Card { get; init; }
 

@@ -17,14 +17,7 @@ internal sealed class BagCache(int megabytes) : IDisposable
     private long left = (long)megabytes << 20;
 
     /// <summary>Gets the number of cached bags.</summary>
-    public int Count
-    {
-        get
-        {
-            lock (gate)
-                return held.Count;
-        }
-    }
+    public int Count => held.Count;
 
     public void Dispose()
     {

@@ -15,7 +15,7 @@ internal sealed class ExampleTensors : IDisposable
     /// <param name="largestBatch">Rows of the largest batch.</param>
     /// <param name="tiles">Draws the tiles of each visit; null: all tiles.</param>
     public ExampleTensors(IReadOnlyList<Example> examples, IReadOnlyList<int> order, int largestBatch, ModelShape shape, BagCache cache,
-        int readAhead, TileDraws? tiles = null)
+        TileDraws? tiles = null)
     {
         (this.examples, this.tiles) = (examples, tiles);
         foreach (var example in examples)
@@ -27,7 +27,7 @@ internal sealed class ExampleTensors : IDisposable
         else if (shape.UsesBags)
         {
             bags = new(order.Select(row => examples[row].Bag!));
-            feed = new BagFeed([.. bags.Where(bag => tiles?.CanRead(bag) is not true)], cache, readAhead);
+            feed = new BagFeed([.. bags.Where(bag => tiles?.CanRead(bag) is not true)], cache, readAhead: 3);
         }
     }
 

@@ -59,7 +59,7 @@ internal sealed class LocalTrainer : IDisposable
             job.FirstStep);
         var masks = new DropoutMasks(job.Draws.KeyOf(job.Seed, Purposes.Dropout));
         var tiles = training.TilesPerStep is { } most ? new TileDraws(job.Draws.KeyOf(job.Seed, Purposes.StepTiles), most) : null;
-        using var inputs = new ExampleTensors(job.Examples, plan.Rows, plan.LargestBatch, shape, bags, options.ReadAhead, tiles);
+        using var inputs = new ExampleTensors(job.Examples, plan.Rows, plan.LargestBatch, shape, bags, tiles);
         using var gradient = CreateGradient(inputs, masks, plan.LargestBatch);
         var lossSum = 0.0;
         var meanGradient = new float[job.Correction.AdditiveGradient.Length];
@@ -104,7 +104,7 @@ internal sealed class LocalTrainer : IDisposable
         int[] order = [.. Enumerable.Range(0, examples.Count)];
         var size = shape.UsesBags && shape.Input.Stage == Stage.Matrix ? 1 : Math.Min(PredictionBatch, Math.Max(1, examples.Count));
         using var off = no_grad();
-        using var inputs = new ExampleTensors(examples, order, size, shape, bags, options.ReadAhead);
+        using var inputs = new ExampleTensors(examples, order, size, shape, bags);
         for (var at = 0; at < order.Length; at += size)
         {
             using var scope = NewDisposeScope();
@@ -132,7 +132,7 @@ internal sealed class LocalTrainer : IDisposable
         Load(weights);
         using var off = no_grad();
         using var scope = NewDisposeScope();
-        using var inputs = new ExampleTensors([example], [0], 1, shape, bags, options.ReadAhead);
+        using var inputs = new ExampleTensors([example], [0], 1, shape, bags);
         if (!inputs.UsesBags)
             return null;
         var pass = new ForwardPass { Explains = true };
@@ -150,7 +150,7 @@ internal sealed class LocalTrainer : IDisposable
             return members.Explain(example, head => ExplainTiles(head, example));
         Load(weights);
         using var scope = NewDisposeScope();
-        using var inputs = new ExampleTensors([example], [0], 1, shape, bags, options.ReadAhead);
+        using var inputs = new ExampleTensors([example], [0], 1, shape, bags);
         return inputs.UsesBags ? new TileContributions(shape, network).Of(inputs.NextBag(default), inputs.Covariates([0]))
             : throw new ArgumentException("The head does not read tiles.", nameof(example));
     }
@@ -184,7 +184,7 @@ internal sealed class LocalTrainer : IDisposable
     {
         Load(weights);
         var tiles = training.TilesPerStep is { } most ? new TileDraws(draws.KeyOf(0, Purposes.StepTiles), most) : null;
-        using var inputs = new ExampleTensors(examples, [.. Enumerable.Range(0, examples.Count)], 1, shape, bags, options.ReadAhead, tiles);
+        using var inputs = new ExampleTensors(examples, [.. Enumerable.Range(0, examples.Count)], 1, shape, bags, tiles);
         tiles?.Begin(0);
         var gradients = new List<double[]>();
         for (var patient = 0; patient < examples.Count; patient++)

@@ -85,6 +85,15 @@ internal sealed partial record ForeignContract(BagLayout Layout, int Dimension, 
         return declared with { Declared = true };
     }
 
+    /// <summary>Describes a file that has only features.</summary>
+    public BagHeader CreateHeader(string path, int count, int dimension, BagReadOptions options) =>
+        new(path, Path.GetFileNameWithoutExtension(path), Layout, count, dimension, Resolve(path, options), HasCoordinates: false,
+            HasTileLabels: false, SourceSha256: "")
+        {
+            Encoder = Encoder,
+            Objection = FindObjection(options),
+        };
+
     /// <summary>Gets the <see cref="BagHeader.Objection"/> to a declaration that <see cref="Resolve"/> has accepted.</summary>
     public string? FindObjection(BagReadOptions options) =>
         options.Declared is { NamesEncoder: true } declared && FindContradiction(declared) is { } found

@@ -43,12 +43,7 @@ internal sealed partial class NumPyBag : IOpenBag
         skipped = CountCoordinates(count, dimension, options.Declared?.Dimension);
         dimension -= skipped;
         stated = ForeignContract.ReadBeside(path, dimension);
-        Header = new BagHeader(path, Path.GetFileNameWithoutExtension(path), stated.Layout, count, dimension,
-            stated.Resolve(path, options), HasCoordinates: false, HasTileLabels: false, SourceSha256: "")
-        {
-            Encoder = stated.Encoder,
-            Objection = stated.FindObjection(options),
-        };
+        Header = stated.CreateHeader(path, count, dimension, options);
     }
 
     public BagHeader Header { get; }

@@ -16,12 +16,7 @@ internal sealed class TorchBag : IOpenBag
             throw BagErrors.Unsupported(path, $"has features of type {tensor.Type.Name}; supported: floats.");
         var (count, dimension) = BagShape.Of(path, [.. tensor.Shape.Select(side => (ulong)side)]);
         stated = ForeignContract.ReadBeside(path, dimension);
-        Header = new BagHeader(path, Path.GetFileNameWithoutExtension(path), stated.Layout, count, dimension,
-            stated.Resolve(path, options), HasCoordinates: false, HasTileLabels: false, SourceSha256: "")
-        {
-            Encoder = stated.Encoder,
-            Objection = stated.FindObjection(options),
-        };
+        Header = stated.CreateHeader(path, count, dimension, options);
     }
 
     public BagHeader Header { get; }

@@ -15,7 +15,7 @@ internal sealed class OnnxEncoder : ITileEncoder
     /// <summary>Opens an encoder from its file.</summary>
     /// <exception cref="LamellaException">The file is missing, refused, or not an encoder of tiles.</exception>
     public OnnxEncoder(string path, OnnxEncoderOptions options)
-        : this(OnnxGuard.Read(path, options.Limits), path, options)
+        : this(OnnxGuard.Read(path), path, options)
     {
     }
 
@@ -28,7 +28,7 @@ internal sealed class OnnxEncoder : ITileEncoder
         ArgumentOutOfRangeException.ThrowIfLessThan(options.Threads, 1);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(options.Threads, 64);
         ArgumentOutOfRangeException.ThrowIfLessThan(options.TileSize, 8);
-        Facts = OnnxGuard.Inspect(bytes, path, options.Limits);
+        Facts = OnnxGuard.Inspect(bytes, path);
         modelSha256 = Convert.ToHexStringLower(SHA256.HashData(bytes));
         this.path = path;
         this.options = CudaRuntime.CanRun(options.CudaRuntime, bytes) ? options : options with { CudaRuntime = null };

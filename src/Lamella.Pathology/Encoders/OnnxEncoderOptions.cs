@@ -35,7 +35,4 @@ internal sealed record OnnxEncoderOptions
     /// times its input (4 bytes * 3 * side * side), without the weights. <see cref="Batch"/> is reduced to fit.
     /// </summary>
     public long MaxMemoryBytes { get; init; } = 2L << 30;
-
-    /// <summary>Gets the limits for the file; see <see cref="OnnxGuard"/>.</summary>
-    public OnnxLimits Limits { get; init; } = new();
 }

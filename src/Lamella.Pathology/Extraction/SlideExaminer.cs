@@ -75,7 +75,7 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
     /// <summary>Opens a slide as its overrides say. The caller must dispose it.</summary>
     /// <param name="file">Path relative to the folder of slides.</param>
     public ISlide Open(string file, CancellationToken cancellationToken) => SlideOpener.Open(job.Locate(file),
-        job.Overrides.Find(file) is { HasAllScenes: true }, job.Retry, cancellationToken);
+        job.Retry, job.Overrides.Find(file) is { HasAllScenes: true }, cancellationToken);
 
     private ExaminedSlide Examine(ISlide slide, string file, SlideOverride? slideOverride, string drawKey,
         CancellationToken cancellationToken)

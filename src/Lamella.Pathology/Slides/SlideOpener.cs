@@ -6,16 +6,13 @@ internal static class SlideOpener
     /// <summary>Opens a slide. The caller must dispose it.</summary>
     /// <param name="path">The file; for MIRAX, the <c>.mrxs</c> file.</param>
     /// <param name="retry">How long to wait for a network share.</param>
-    /// <exception cref="SlideException">The file is not a slide, damaged, unreadable or unreachable, or needs another library.</exception>
-    public static ISlide Open(string path, ShareRetryOptions? retry = null, CancellationToken cancellationToken = default) =>
-        Open(path, hasAllScenes: false, retry ?? new ShareRetryOptions(), cancellationToken);
-
-    /// <summary>Opens a slide. The caller must dispose it.</summary>
     /// <param name="hasAllScenes">True to read all images of a TIFF file that have its resolution and are not named as photos.</param>
-    internal static ISlide Open(string path, bool hasAllScenes, ShareRetryOptions retry, CancellationToken cancellationToken)
+    /// <exception cref="SlideException">The file is not a slide, damaged, unreadable or unreachable, or needs another library.</exception>
+    public static ISlide Open(string path, ShareRetryOptions? retry = null, bool hasAllScenes = false,
+        CancellationToken cancellationToken = default)
     {
         UnsupportedFormats.Refuse(path);
-        return new ReopeningSlide(path, retry, file => OpenOnce(file, hasAllScenes), cancellationToken);
+        return new ReopeningSlide(path, retry ?? new ShareRetryOptions(), file => OpenOnce(file, hasAllScenes), cancellationToken);
     }
 
     /// <summary>Gets the files of a slide: the file itself and, for MIRAX, the folder next to it; for DICOM, all of its series.</summary>

@@ -50,7 +50,7 @@ internal sealed class MacenkoEstimator
         var mostHaematoxylin = FindHighQuantile(Along(densities, density => (float)StainVector.Dot(density, rows.First)), sign: 1);
         var mostEosin = FindHighQuantile(Along(densities, density => (float)StainVector.Dot(density, rows.Second)), sign: 1);
         return mostHaematoxylin > 0 && mostEosin > 0
-            ? new StainEstimate(new StainMatrix(haematoxylin, eosin, mostHaematoxylin, mostEosin), sample.Count, angle)
+            ? new StainEstimate(new StainMatrix(haematoxylin, eosin, mostHaematoxylin, mostEosin), sample.Count)
             : null;
     }
 

@@ -15,7 +15,7 @@ internal sealed record TensorType(string Name, int Bytes, bool IsFloat, Action<R
     private static readonly TensorType[] All =
     [
         new("Float", 4, IsFloat: true, Widen<float>), new("Half", 2, IsFloat: true, Widen<Half>),
-        new("Double", 8, IsFloat: true, Widen<double>), new("BFloat16", 2, IsFloat: true, WidenBFloat16),
+        new("Double", 8, IsFloat: true, Widen<double>), new("BFloat16", 2, IsFloat: true, Widen<BFloat16>),
         new("Long", 8, IsFloat: false, Widen<long>), new("Int", 4, IsFloat: false, Widen<int>),
         new("Short", 2, IsFloat: false, Widen<short>), new("Char", 1, IsFloat: false, Widen<sbyte>),
         new("Byte", 1, IsFloat: false, Widen<byte>), new("Bool", 1, IsFloat: false, Widen<byte>),
@@ -45,12 +45,4 @@ internal sealed record TensorType(string Name, int Bytes, bool IsFloat, Action<R
 
     private static void Widen<T>(ReadOnlySpan<byte> stored, Span<float> into) where T : unmanaged, INumberBase<T> =>
         TensorPrimitives.ConvertTruncating(MemoryMarshal.Cast<byte, T>(stored), into);
-
-    // These are the upper halves of floats.
-    private static void WidenBFloat16(ReadOnlySpan<byte> stored, Span<float> into)
-    {
-        var halves = MemoryMarshal.Cast<byte, ushort>(stored);
-        for (var i = 0; i < halves.Length; i++)
-            into[i] = BitConverter.Int32BitsToSingle(halves[i] << 16);
-    }
 }

@@ -3,6 +3,9 @@ namespace Lamella.Pathology;
 /// <summary>A table of tiles with their patients and positions.</summary>
 internal sealed class TileIndex
 {
+    /// <summary>The optional columns with a tile's left and upper edge, in level-0 pixels.</summary>
+    private const string XColumn = "x", YColumn = "y";
+
     private TileIndex(IReadOnlyList<PatientTiles> patients, TileIndexOptions options, int leftOut, IReadOnlyList<string> notes) =>
         (Patients, Options, RowsLeftOut, Notes) = (patients, options, leftOut, notes);
 
@@ -72,10 +75,10 @@ internal sealed class TileIndex
         public Columns(DelimitedTable table, TileIndexOptions options)
         {
             (this.table, this.options) = (table, options);
-            hasPlaces = table.Has(options.XColumn) || table.Has(options.YColumn);
+            hasPlaces = table.Has(XColumn) || table.Has(YColumn);
             string?[] needed =
             [
-                options.FileColumn, options.LabelColumn, .. hasPlaces ? [options.XColumn, options.YColumn] : Array.Empty<string>(),
+                options.FileColumn, options.LabelColumn, .. hasPlaces ? [XColumn, YColumn] : Array.Empty<string>(),
                 options.PatientColumn, .. options.Carry, .. options.Where.Select(pair => pair.Key),
             ];
             if (needed.OfType<string>().FirstOrDefault(column => !table.Has(column)) is { } absent)
@@ -83,7 +86,7 @@ internal sealed class TileIndex
                     $"'{table.Map.File}' has no column '{absent}'.", $"Use one of: {string.Join(", ", table.Columns)}.");
 
             // Positions are whole numbers, unless a cell shows otherwise or the comma separates the cells.
-            string[] places = hasPlaces ? [.. table.DistinctCells(options.XColumn).Union(table.DistinctCells(options.YColumn))] : [];
+            string[] places = hasPlaces ? [.. table.DistinctCells(XColumn).Union(table.DistinctCells(YColumn))] : [];
             mark = NumberCell.FindMark(places, [], table.Separator != ',' && places.Any(cell => cell.Contains('.')) ? ',' : '.');
             Notes = Array.Find(places, NumberCell.IsAmbiguous) is { } doubtful && NumberCell.Parse(doubtful, mark) is >= 1000 and var read
                 ? [$"In {table.Map.File}, a position such as {doubtful} is read as {read}."] : [];
@@ -95,7 +98,7 @@ internal sealed class TileIndex
             table.Cell(row, column) is { Length: > 0 } text ? text : throw Fault(row, $"has no value in '{column}'");
 
         public TileRecord GetTile(TableRow row) => new(GetText(row, options.FileColumn).Replace('\\', '/'),
-            hasPlaces ? GetPixel(row, options.XColumn) : null, hasPlaces ? GetPixel(row, options.YColumn) : null,
+            hasPlaces ? GetPixel(row, XColumn) : null, hasPlaces ? GetPixel(row, YColumn) : null,
             options.LabelColumn is { } label ? GetTruth(row, label) : null);
 
         private int GetPixel(TableRow row, string column) =>

@@ -9,12 +9,6 @@ internal sealed record TileIndexOptions
     /// <summary>Column with the patient's id, kept as text.</summary>
     public string PatientColumn { get; init; } = "patient";
 
-    /// <summary>Column with the tile's left edge in level-0 pixels; where the index has none, coordinates are unknown.</summary>
-    public string XColumn { get; init; } = "x";
-
-    /// <summary>Column with the tile's upper edge in level-0 pixels.</summary>
-    public string YColumn { get; init; } = "y";
-
     /// <summary>Column with the tile's truth (an integer 0 to 255); null: none.</summary>
     public string? LabelColumn { get; init; }
 

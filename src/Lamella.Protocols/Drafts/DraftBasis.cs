@@ -36,9 +36,6 @@ internal sealed record DraftBasis
 
     public required TaskSpec Task { get; init; }
 
-    /// <summary>Gets the number of the outcome's codes that included patients have.</summary>
-    public required int OutcomeCodes { get; init; }
-
     /// <summary>Gets what the author must check about the task; empty for nothing.</summary>
     public string TaskRemark { get; init; } = "";
 

@@ -19,7 +19,6 @@ internal static class TableBasis
             Stain = plan.Stain,
             SlideRemarks = SlideNotes.Of(plan),
             Task = plan.Task.Spec,
-            OutcomeCodes = plan.Task.Codes.Length,
             TaskRemark = RemarkOn(plan.Task),
             HasSplitColumn = plan.Split is not null,
             Hospitals = [.. plan.Sites.Select(s => Count(plan, s.Id, s.Table, s.Cell))],

@@ -101,7 +101,6 @@ internal static class AnswerDrafter
             RequiresSlides = question.Encoder is not null,
             Task = question.Task,
             TaskRemark = DescribeClasses(question, found),
-            OutcomeCodes = question.ListIncludedCodes(question.Find(question.Task.OutcomeVariables[0])).Count,
             Hospitals = found.Usable.ConvertAll(h =>
                 new DraftHospital(h.Site.Id, h.Site.Name, CountAtLeast(h.Counts), MayBeEmpty: Feasibility.MayBeEmpty(h.Counts))),
             ChooseTerms = (training, hasScore) => ChooseTerms(SelectAnswers(asked, training), choices, hasScore),

@@ -22,7 +22,7 @@ internal sealed class StudyDataLoader(Study study, ISimulationProgress? progress
         var sums = sites.Select(s => s.Sums).OfType<ColumnSums>().ToList();
         var totals = study.ReadScaling() ?? (sums.Count == 0 ? null : ColumnSums.Add(sums, sums[0].Count.Length));
         var scaled = AllCores.Select(sites, s => s.WithTotals(totals));
-        return new StudyData([.. sites.Select((s, i) => new StudySite(cohorts[i].Cohort, s, scaled[i]) { Totals = totals })],
+        return new StudyData([.. sites.Select((s, i) => new StudySite(cohorts[i].Cohort, s, scaled[i]))],
             protocol.Inputs.Standardise != Standardisation.Federated ? null
                 : Standardiser.FromSums([totals!.Slice(..CovariateLayout.Numbers(protocol).Length)]), loaders[0].Contract)
         {

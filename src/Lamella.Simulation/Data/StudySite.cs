@@ -6,9 +6,6 @@ internal sealed record StudySite(Cohort Cohort, SiteData Data, SiteExamples Pati
 {
     public SiteSpec Site => Data.Site;
 
-    /// <summary>Gets the sums that scale the site's inputs; null if the study needs none.</summary>
-    public ColumnSums? Totals { get; init; }
-
     /// <summary>Gets what was excluded, and why.</summary>
     public ImmutableArray<string> Notes => Data.Notes;
 

@@ -211,11 +211,6 @@ internal sealed class CohortService(SiteFolder folder, IExecutor executor)
             (asked, stop) => Questions.AskAsync(asked, result => result.Applied, null, stop), cancellation);
     }
 
-    /// <summary>
-    /// Gets the patients of all cohorts on whom the model was trained from which a study starts, as the site's records show; null for none.
-    /// </summary>
-    public TrainedPatients? GetTrained(StudyState study) => GetTrained(study.ModelRuns);
-
     /// <summary>Gets the patients of all cohorts on whom some runs have trained, as the site's records show; null for none.</summary>
     internal TrainedPatients? GetTrained(ImmutableArray<RunId> runs)
     {
@@ -228,10 +223,10 @@ internal sealed class CohortService(SiteFolder folder, IExecutor executor)
         return new TrainedPatients([.. store.List().Select(c => c.NameKey)], names) { Slides = [.. slides] };
     }
 
-    /// <summary>Gets those patients, all of the study that is being updated, and the earlier withdrawals; null for nobody.</summary>
+    /// <summary>Gets who trained the study's first model, all of a study that it updates, and earlier withdrawals; null for none.</summary>
     internal TrainedPatients? GetTrained(StudyState study, SiteId site)
     {
-        var trained = GetTrained(study);
+        var trained = GetTrained(study.ModelRuns);
         var earlier = FindEarlier(study.Updated, site);
         var withdrawn = ListUncounted(study);
         if (earlier is null && withdrawn.IsEmpty)

@@ -7,8 +7,7 @@ internal sealed class ErrorTail
     private const int MaxBytes = 4096;
 
     private readonly Lock gate = new();
-    private readonly byte[] tail = new byte[MaxBytes];
-    private int length;
+    private readonly List<byte> tail = [];
 
     /// <summary>Reads until the stream ends.</summary>
     public async Task DrainAsync(Stream stream)
@@ -29,17 +28,15 @@ internal sealed class ErrorTail
     public string Text()
     {
         lock (gate)
-            return Encoding.UTF8.GetString(tail, 0, length);
+            return Encoding.UTF8.GetString([.. tail]);
     }
 
     private void Add(ReadOnlySpan<byte> bytes)
     {
         lock (gate)
         {
-            var stays = Math.Min(length, MaxBytes - bytes.Length);
-            tail.AsSpan(length - stays, stays).CopyTo(tail);
-            bytes.CopyTo(tail.AsSpan(stays));
-            length = stays + bytes.Length;
+            tail.AddRange(bytes);
+            tail.RemoveRange(0, Math.Max(0, tail.Count - MaxBytes));
         }
     }
 }

@@ -9,12 +9,9 @@ internal sealed record WorkerCommand(string Program, ImmutableArray<string> Argu
     /// <summary>Name of the worker's program.</summary>
     public const string Name = "Lamella.Worker.Program";
 
-    /// <summary>Finds the worker beside this program.</summary>
-    /// <exception cref="LamellaException">The program is missing.</exception>
-    public static WorkerCommand Find() => Find(Name, "worker");
-
     /// <summary>Finds a program beside this one.</summary>
-    internal static WorkerCommand Find(string name, string role)
+    /// <exception cref="LamellaException">The program is missing.</exception>
+    public static WorkerCommand Find(string name = Name, string role = "worker")
     {
         var assembly = Path.Combine(AppContext.BaseDirectory, name + ".dll");
         if (!File.Exists(assembly))

@@ -8,7 +8,7 @@ public sealed class ShapeTests
         var region = Assert.Single(RegionTracer.Trace(Mask("....", ".#..", ".##.", "....")));
         Assert.Equal([(10, 10), (20, 10), (20, 20), (30, 20), (30, 30), (10, 30)], region.Exterior);
         Assert.Empty(region.Holes);
-        Assert.Equal(300, region.Area);
+        Assert.Equal(300, GetArea(region));
     }
 
     [Fact]
@@ -17,7 +17,7 @@ public sealed class ShapeTests
         var region = Assert.Single(RegionTracer.Trace(Mask("###", "#.#", "###")));
         Assert.Equal(4, region.Exterior.Count);
         Assert.Equal(new[] { (10, 10), (10, 20), (20, 20), (20, 10) }.Order(), Assert.Single(region.Holes).Order());
-        Assert.Equal(800, region.Area);
+        Assert.Equal(800, GetArea(region));
         Assert.False(region.Contains(15, 15));
         Assert.True(region.Contains(5, 15));
     }
@@ -47,7 +47,7 @@ public sealed class ShapeTests
                 Assert.True(!plan.Cells[i % allowed.Columns, i / allowed.Columns] || allowed[i % allowed.Columns, i / allowed.Columns]);
             Assert.InRange(plan.Cells.Count, Math.Min(target, 1), Math.Max(target * 1.5, target + 4));
             Assert.True(plan.Cells.Count >= target * 0.7, $"{plan.Cells.Count} of {target}, seed {seed}");
-            Assert.Equal((long)plan.Cells.Count * allowed.Cell * allowed.Cell, plan.Regions.Sum(region => region.Area));
+            Assert.Equal((long)plan.Cells.Count * allowed.Cell * allowed.Cell, plan.Regions.Sum(GetArea));
         }
     }
 
@@ -96,4 +96,7 @@ public sealed class ShapeTests
 
         return mask;
     }
+
+    private static long GetArea(SlideRegion region) =>
+        (Math.Abs(SlideRegion.Twice(region.Exterior)) - region.Holes.Sum(hole => Math.Abs(SlideRegion.Twice(hole)))) / 2;
 }

@@ -43,7 +43,7 @@ public sealed class RetiredStudiesTests
             Assert.Empty(SiteRules.GetScoreOrders(ledger.State, Alder, ledger.Time));
         }
 
-        Assert.True(LedgerAudit.Run(ledger.Entries).IsValid);
+        Assert.Null(LedgerAudit.Run(ledger.Entries).Flaw);
     }
 
     [Fact]

@@ -144,8 +144,6 @@ public sealed class ForeignBagTests : FolderTests
         var bag = BagFile.Read(path, declared);
         Assert.Equal((777, 512, "TCGA-AD-6964_stamp_features"), (bag.Count, bag.Dimension, bag.PatientId));
         Assert.Null(bag.Coordinates);
-        var placed = BagFile.Read(path, declared with { LevelZeroMicronsPerPixel = 1 });
-        Assert.Equal([10240, 21504], placed.Coordinates![..2]);
         Assert.Equal(BagLayout.Stamp, BagFile.ReadHeader(path, declared).Layout);
     }
 

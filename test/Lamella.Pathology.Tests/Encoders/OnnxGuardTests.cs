@@ -11,9 +11,9 @@ public sealed class OnnxGuardTests : FolderTests
     public void A_valid_model_passes_and_is_described()
     {
         var facts = OnnxGuard.Inspect(ChannelMeans(), "m");
-        Assert.Equal(new OnnxFacts(8, 13, 2, 1, 7), facts);
+        Assert.Equal((13, 0), (facts.Opset, facts.WeightFiles.Count));
         using var encoder = new OnnxEncoder(ChannelMeans(), "m", Options());
-        Assert.Equal((3, facts), (encoder.Dimension, encoder.Facts));
+        Assert.Equal((3, 13), (encoder.Dimension, encoder.Facts.Opset));
         var features = new float[3];
         encoder.Encode([.. Enumerable.Range(0, 64).SelectMany(_ => new byte[] { 10, 20, 30 })], features);
         Assert.Equal([10, 40, 90], features);
@@ -270,7 +270,7 @@ public sealed class OnnxGuardTests : FolderTests
         var before = GC.GetAllocatedBytesForCurrentThread();
         var facts = OnnxGuard.Inspect(model, "m");
         Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, model.Length / 20);
-        Assert.InRange(facts.Nodes, 50, 200);
+        Assert.InRange(facts.Opset, OnnxLimits.MinOpset, OnnxLimits.MaxOpset);
     }
 
     private static OnnxEncoderOptions Options() => new() { TileSize = 8, MicronsPerPixel = .5, Batch = 4 };

@@ -49,7 +49,7 @@ public sealed class PlainTiffTests : FolderTests
         Write(File, "", Page, Page.Halve(), Page);
 
         Assert.Equal(1, AssertIsPage().LeftOutImageCount);
-        using var all = SlideOpener.Open(File, hasAllScenes: true, new ShareRetryOptions(), CancellationToken.None);
+        using var all = SlideOpener.Open(File, hasAllScenes: true);
         Assert.Equal((2, 0), (all.Info.SceneCount, all.Info.LeftOutImageCount));
     }
 

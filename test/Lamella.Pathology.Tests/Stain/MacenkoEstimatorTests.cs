@@ -26,7 +26,6 @@ public sealed class MacenkoEstimatorTests
         var estimate = MacenkoEstimator.Estimate(StainPainter.Paint(2, 1, (h, 1.5), (e, 0.7)));
         Assert.InRange(StainPainter.Angle(estimate!.Matrix.Haematoxylin, h), 0, 2);
         Assert.InRange(StainPainter.Angle(estimate.Matrix.Eosin, e), 0, 2);
-        Assert.Equal(StainPainter.Angle(estimate.Matrix.Haematoxylin, estimate.Matrix.Eosin), estimate.AngleBetween, 1e-6);
     }
 
     [Fact]

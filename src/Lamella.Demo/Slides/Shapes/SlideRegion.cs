@@ -4,9 +4,6 @@ namespace Lamella.Demo;
 /// <param name="Exterior">Its outer ring.</param>
 internal sealed record SlideRegion(IReadOnlyList<(int X, int Y)> Exterior, IReadOnlyList<IReadOnlyList<(int X, int Y)>> Holes)
 {
-    /// <summary>Gets the area in square level-0 pixels.</summary>
-    public long Area => Math.Abs(Twice(Exterior) / 2) - Holes.Sum(hole => Math.Abs(Twice(hole) / 2));
-
     /// <summary>Returns true if a point is in the region.</summary>
     public bool Contains(double x, double y) => Inside(Exterior, x, y) && !Holes.Any(hole => Inside(hole, x, y));
 

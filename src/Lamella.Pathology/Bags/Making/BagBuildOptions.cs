@@ -27,9 +27,7 @@ internal sealed record BagBuildOptions
 
 /// <param name="TilesDone">Tiles encoded or already present.</param>
 /// <param name="TilesTotal">Tiles of the index.</param>
-/// <param name="PatientsDone">Bags written or already present.</param>
-/// <param name="PatientsTotal">Patients of the index.</param>
-internal readonly record struct BagProgress(int TilesDone, int TilesTotal, int PatientsDone, int PatientsTotal);
+internal readonly record struct BagProgress(int TilesDone, int TilesTotal);
 
 /// <param name="Made">Bags written.</param>
 /// <param name="KeptCount">Existing bags with the same contract and tiles.</param>

@@ -15,8 +15,6 @@ internal static class BagBuilder
     /// </exception>
     public static BagBuildResult Run(BagBuildOptions options, CancellationToken cancellationToken = default)
     {
-        ArgumentOutOfRangeException.ThrowIfLessThan(options.DecodeThreads, 1);
-        ArgumentOutOfRangeException.ThrowIfGreaterThan(options.DecodeThreads, 16);
         if (options.PositiveShare is not null && options.Index.Options.LabelColumn is null)
             throw new LamellaException(ErrorCodes.UsageWrong, "--positive-share requires tile labels.",
                 "Add --label-column with the column of the labels.");
@@ -49,7 +47,7 @@ internal static class BagBuilder
         private readonly int[] tilesInBag;
         private readonly List<PendingBag> pending = [];
         private readonly int tilesTotal;
-        private int tilesDone, patientsDone;
+        private int tilesDone;
         private readonly Queue<Task> writes = [];
 
         public BagBuild(BagBuildOptions options)
@@ -65,7 +63,6 @@ internal static class BagBuilder
                 {
                     tilesInBag[i] = count;
                     KeptCount++;
-                    patientsDone++;
                     tilesDone += patients[i].Tiles.Count;
                 }
                 else
@@ -163,7 +160,6 @@ internal static class BagBuilder
 
         private void Finish(PendingBag patient)
         {
-            patientsDone++;
             tilesInBag[patient.Index] = patient.Count;
             if (patient.Count == 0)
                 return;
@@ -176,8 +172,7 @@ internal static class BagBuilder
             writes.Enqueue(Task.Run(() => BagFile.Write(path, bag)));
         }
 
-        private void Report() =>
-            options.Progress?.Report(new BagProgress(tilesDone, tilesTotal, patientsDone, options.Index.Patients.Count));
+        private void Report() => options.Progress?.Report(new BagProgress(tilesDone, tilesTotal));
     }
 
     /// <summary>A patient whose bag is incomplete.</summary>

@@ -4,7 +4,7 @@ namespace Lamella.Pathology;
 internal sealed class OnnxWalk(string path, OnnxLimits limits)
 {
     private readonly OnnxWeights weights = new(path);
-    private int nodes, tensors, parts, deepest, opset;
+    private int nodes, parts, opset;
     private long ir;
     private bool graph;
     private TensorTally tensor;
@@ -20,7 +20,7 @@ internal sealed class OnnxWalk(string path, OnnxLimits limits)
             throw Refused(OnnxRule.IrVersion, "it has no ir_version");
         if (opset == 0)
             throw Refused(OnnxRule.Opset, "it imports no standard operator set");
-        return new OnnxFacts((int)ir, opset, nodes, tensors, deepest) { WeightFiles = weights.Files };
+        return new OnnxFacts(opset, weights.Files);
     }
 
     private LamellaException Refused(OnnxRule rule, string reason) => OnnxGuard.Refused(rule, path, reason);
@@ -29,7 +29,6 @@ internal sealed class OnnxWalk(string path, OnnxLimits limits)
     {
         if (depth > limits.MaxDepth)
             throw Refused(OnnxRule.TooDeep, $"messages are nested more than {limits.MaxDepth} deep");
-        deepest = Math.Max(deepest, depth);
         Begin(part);
         var reader = new WireReader(content);
         var fields = OnnxLayout.Of(part);
@@ -94,7 +93,6 @@ internal sealed class OnnxWalk(string path, OnnxLimits limits)
         switch (part)
         {
             case OnnxPart.Tensor:
-                tensors++;
                 tensor = TensorTally.Start();
                 weights.StartTensor();
                 break;

@@ -102,7 +102,7 @@ public sealed class BagBuilderTests : FolderTests
         using var cancel = new CancellationTokenSource();
         var progress = new Progress(step =>
         {
-            if (step.PatientsDone >= 2)
+            if (step.TilesDone >= step.TilesTotal / 3)
                 cancel.Cancel();
         });
         Assert.ThrowsAny<OperationCanceledException>(() => BagBuilder.Run(Options(index) with { Progress = progress }, cancel.Token));
@@ -117,7 +117,7 @@ public sealed class BagBuilderTests : FolderTests
         var index = TileExamples.WriteIndex(Folder, 2, 5, 32);
         var last = default(BagProgress);
         BagBuilder.Run(Options(index) with { Progress = new Progress(step => last = step) });
-        Assert.Equal(new BagProgress(10, 10, 2, 2), last);
+        Assert.Equal(new BagProgress(10, 10), last);
     }
 
     [Theory]
