@@ -244,7 +244,7 @@ public sealed class QuestionTests : ConsoleTests
 
     [Fact]
     [Trait("Tier", "long")]
-    public async Task The_approval_page_predicts_exact_totals_and_follows_the_policy()
+    public async Task The_approval_page_predicts_exact_totals()
     {
         await PutQuestionAsync(Question);
         await AddCohortAsync(Map);

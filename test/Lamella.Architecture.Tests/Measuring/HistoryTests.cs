@@ -9,8 +9,8 @@ public sealed class HistoryTests : FolderTests
     private HistoryMaterial Material => new(PathOf("material"));
 
     [Theory]
-    [InlineData(24)]
-    [InlineData(41)]
+    [InlineData(24, Traits = ["Tier", "long"])]
+    [InlineData(41, Traits = ["Tier", "long"])]
     [InlineData(91)]
     public async Task A_history_ends_with_the_figures_of_a_fresh_project(int seed)
     {

@@ -6,12 +6,13 @@ public sealed class UntidyCohortTests : FolderTests
 {
     private static readonly CohortKind Features = new(CohortTask.Binary, HasSlides: false, HasSeveralSlides: false, PatientCount: 40);
 
-    public static TheoryData<int> Seeds => [.. Enumerable.Range(1, 8)];
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(2, 7)];
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
-    [MemberData(nameof(Seeds))]
+    [InlineData(1)]
+    [MemberData(nameof(Seeds), Traits = ["Tier", "long"])]
     public async Task Untidy_cohorts_give_the_clean_results_or_stop_with_their_cause(int seed)
     {
         var cohorts = await new UntidyTrial(Folder, Cancellation).RunAsync(UntidyPlan.Draw((ulong)seed));

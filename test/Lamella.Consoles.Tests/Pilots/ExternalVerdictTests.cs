@@ -77,12 +77,19 @@ public sealed class ExternalVerdictTests : ProjectTests
 
         var scores = ReadScores("slides-alone-*");
         Assert.Equal(40, scores.Count);
-        Assert.All(expected, score => Assert.Equal(score.Value, scores[score.Key], 0.02));
+
+        // Only a released model is rescaled, which multiplies and shifts its log odds.
+        var pairs = expected.Select(score => (Released: ToLogOdds(score.Value), Alone: ToLogOdds(scores[score.Key]))).ToList();
+        var correlation = MathNet.Numerics.Statistics.Correlation.Pearson(pairs.Select(pair => pair.Released),
+            pairs.Select(pair => pair.Alone));
+        Assert.InRange(correlation, 0.999, 1.001);
         Assert.Matches(@"(?m)^slides alone +\d\.\d{3} \S+ +\d\.\d{3}", output);
     }
 
     /// <summary>The reader guesses at home, and is always right elsewhere.</summary>
     private static int ReadingOf(int i) => (i / 2 * 13 % 17) + (i >= AtHome && i % 2 == 0 ? 20 : 0);
+
+    private static double ToLogOdds(double risk) => Math.Log(risk / (1 - risk));
 
     private void WriteStudy()
     {

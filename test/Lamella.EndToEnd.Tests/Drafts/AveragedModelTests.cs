@@ -10,8 +10,8 @@ public sealed class AveragedModelTests : DraftTests
     [Theory]
     [InlineData(4, 1)]
     [InlineData(5, 1)]
-    [InlineData(6, 3)]
-    [InlineData(7, 3)]
+    [InlineData(6, 3, Traits = ["Tier", "long"])]
+    [InlineData(7, 3, Traits = ["Tier", "long"])]
     public async Task Each_patient_is_tested_by_the_mean_of_her_fold_s_two_models(ulong task, int hospitals)
     {
         var study = Draft(WithSlides(task, [.. Enumerable.Repeat(120 / hospitals, hospitals)]));

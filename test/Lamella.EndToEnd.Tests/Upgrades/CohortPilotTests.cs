@@ -60,4 +60,5 @@ public abstract class CohortPilotTests(string release) : IDisposable
     private SortedDictionary<string, string> HashFiles(string[] parts) => folders.HashFiles(["piloted", "pilot", .. parts]);
 }
 
+[Trait("Tier", "long")]
 public sealed class LatestPilotTests() : CohortPilotTests(ReleaseFolders.Latest);

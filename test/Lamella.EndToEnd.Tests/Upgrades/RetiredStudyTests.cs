@@ -19,6 +19,7 @@ public sealed class RetiredStudyTests
 
     [Theory]
     [MemberData(nameof(Federations))]
+    [Trait("Tier", "long")]
     public async Task A_federation_starts_and_its_studies_are_fetched_traced_and_purged(string release, string place)
     {
         using var folders = new ReleaseFolders(release);

@@ -93,7 +93,8 @@ internal sealed class StudyService(SiteHost host, SiteAdministration administrat
             return check;
         var review = dossier.Review with { Policy = FindPolicy() ?? dossier.Review.Policy, LastAnswer = answer?.Number };
         dossier = dossier with { Study = study, Review = review };
-        return check with { Dossier = dossier with { Situation = situation } };
+        var totals = study.Status.IsOpen() ? dossier.Situation.Totals : null;
+        return check with { Dossier = dossier with { Situation = situation with { Totals = totals } } };
     }
 
     /// <summary>Gets the policy's text; null if it is invalid, which <see cref="SiteStudy.Against"/> reports.</summary>
