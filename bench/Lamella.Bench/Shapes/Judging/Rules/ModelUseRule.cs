@@ -10,7 +10,8 @@ internal sealed class ModelUseRule : IShapeRule
             yield return "The page of cases has no case.";
         if (!HasRun("predict") || trail.ReadResults() is not { } results)
             yield break;
-        var scores = PlainCsv.Read(Path.Combine(trail.Predicted, "predictions.csv"))
+        var table = PlainCsv.Read(Path.Combine(trail.Predicted, "predictions.csv"));
+        var scores = table
             .Where(row => row.GetAt(1).Value.Length > 0)
             .ToDictionary(row => row["patient"], row => double.Parse(row.GetAt(1).Value));
         var hospital = trail.Patients.First(patient => scores.ContainsKey(patient.Id)).Hospital;
@@ -25,6 +26,15 @@ internal sealed class ModelUseRule : IShapeRule
         var complete = patients.Where(patient => patient.IsComplete).Select(patient => patient.Id).ToHashSet();
         var comparable = results.SelectLowestSeed()
             .FindAll(row => complete.Contains(row.Id) && (row.Fold.Length == 0 || results.GetGroup(row) != StatedFigure.Overall));
+        if (table.First().GetAt(1).Key.StartsWith("rank", StringComparison.Ordinal))
+        {
+            // A private model whose calibration was refuted gives the highest score the rank 1.
+            var ranked = comparable.OrderBy(row => scores[row.Id]).Select(row => row.Scores[0]).ToList();
+            if (ranked.Zip(ranked.Skip(1)).Any(pair => pair.Second > pair.First + AllowedError.Rounding))
+                yield return "The ranks have another order than the scores in the study.";
+            yield break;
+        }
+
         if (comparable.Find(row => Math.Abs(scores[row.Id] - row.Scores[0]) > AllowedError.Rounding) is { } other)
             yield return $"{other.Id} gets {scores[other.Id]:0.0000}, but had {other.Scores[0]:0.0000} in the study.";
     }
