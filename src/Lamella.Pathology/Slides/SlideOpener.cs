@@ -5,7 +5,6 @@ internal static class SlideOpener
 {
     /// <summary>Opens a slide. The caller must dispose it.</summary>
     /// <param name="path">The file; for MIRAX, the <c>.mrxs</c> file.</param>
-    /// <param name="retry">How long to wait for a network share.</param>
     /// <param name="hasAllScenes">True to read all images of a TIFF file that have its resolution and are not named as photos.</param>
     /// <exception cref="SlideException">The file is not a slide, damaged, unreadable or unreachable, or needs another library.</exception>
     public static ISlide Open(string path, ShareRetryOptions? retry = null, bool hasAllScenes = false,

@@ -98,7 +98,8 @@ internal sealed class TileIndex
             table.Cell(row, column) is { Length: > 0 } text ? text : throw Fault(row, $"has no value in '{column}'");
 
         public TileRecord GetTile(TableRow row) => new(GetText(row, options.FileColumn).Replace('\\', '/'),
-            hasPlaces ? GetPixel(row, XColumn) : null, hasPlaces ? GetPixel(row, YColumn) : null,
+            hasPlaces ? GetPixel(row, XColumn) : null,
+            hasPlaces ? GetPixel(row, YColumn) : null,
             options.LabelColumn is { } label ? GetTruth(row, label) : null);
 
         private int GetPixel(TableRow row, string column) =>
